@@ -90,7 +90,7 @@ class NetworkFaultTest {
     }
 
     /** Two groups cannot reach each other, but both reach a third one. */
-    @RandomSeeds(3)
+    @RandomSeeds(30)
     void twoGroupsWithAThirdBetweenThemSeeEachOther(long seed) {
         SimCluster cluster = Scenario.formed(15, seed, "partial partition");
         for (int one = 5; one < 10; one++) {
@@ -148,6 +148,25 @@ class NetworkFaultTest {
     /** The node must notice that it is cut off before the shortest suspicion ends. */
     @RandomSeeds(200)
     void aNodeThatIsCutOffFromThreeOthersKeepsItsCatalog(long seed) {
+        SimCluster cluster = fourNodes(seed);
+        cluster.runFor(Duration.ofSeconds(5));
+        cluster.network().isolate(3);
+        assertLastNodeDeclaresNobodyDead(cluster);
+    }
+
+    /** Some members have not answered a probe of the node yet. */
+    @RandomSeeds(200)
+    void aNodeThatIsCutOffRightAfterItsStartKeepsItsCatalog(long seed) {
+        SimCluster cluster = fourNodes(seed);
+        cluster.runFor(Duration.ofMillis(seed % 200 * 5));
+        cluster.network().isolate(3);
+        for (int other : range(0, 3)) {
+            cluster.checkNow(3, other); // as after failed calls
+        }
+        assertLastNodeDeclaresNobodyDead(cluster);
+    }
+
+    private static SimCluster fourNodes(long seed) {
         GossipConfig config =
                 GossipConfig.local()
                         .suspicion(
@@ -159,9 +178,13 @@ class NetworkFaultTest {
                                         Duration.ofMinutes(5),
                                         0));
         SimCluster cluster =
-                Scenario.formed(
-                        SimCluster.of(4).seed(seed).scenario("small cluster").config(config));
-        cluster.network().isolate(3);
+                SimCluster.of(4).seed(seed).scenario("small cluster").config(config).build();
+        cluster.startAll();
+        cluster.runUntil(cluster::converged, Duration.ofSeconds(20));
+        return cluster;
+    }
+
+    private static void assertLastNodeDeclaresNobodyDead(SimCluster cluster) {
         cluster.runFor(MINUTE);
         assertThat(cluster.detections().all())
                 .noneMatch(d -> d.node() == 3 && d.status() == MemberStatus.DEAD);
