@@ -162,6 +162,9 @@ final class MemberHistory {
     /** Returns when each instance announced its status, if this node saw that. */
     private Map<Instance.Key, Instant> instances(
             @Nullable Member before, Member after, @Nullable Instant now) {
+        if (after.metadata().isEmpty() || now == null) {
+            return Map.of();
+        }
         Map<Instance.Key, InstanceStatus> former = new HashMap<>();
         if (before != null) {
             before.instances().forEach(it -> former.put(it.key(), it.status()));

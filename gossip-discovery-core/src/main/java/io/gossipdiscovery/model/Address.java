@@ -1,5 +1,7 @@
 package io.gossipdiscovery.model;
 
+import org.jspecify.annotations.Nullable;
+
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
@@ -130,6 +132,17 @@ public record Address(long high, long low, int port) implements Comparable<Addre
                         .max(Comparator.comparingInt(String::length))
                         .map(zeros -> host.replaceFirst("(^|:)" + zeros + "(:|$)", "::"))
                         .orElse(host);
+    }
+
+    // Written out, because the generated methods are slow until the JVM has compiled them.
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Address it && port == it.port && low == it.low && high == it.high;
+    }
+
+    @Override
+    public int hashCode() {
+        return Long.hashCode(31 * high + low) * 65_599 + port;
     }
 
     @Override

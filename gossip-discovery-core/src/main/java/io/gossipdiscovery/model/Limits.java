@@ -70,6 +70,9 @@ public final class Limits {
 
     /** Returns a checked copy, sorted so that all nodes see the same order. */
     static SortedMap<String, String> checkMetadata(String what, Map<String, String> entries) {
+        if (entries.isEmpty()) {
+            return Collections.emptySortedMap();
+        }
         check(what, entries.size(), "entries", ENTRIES);
         TreeMap<String, String> copy = new TreeMap<>();
         int bytes = 0;

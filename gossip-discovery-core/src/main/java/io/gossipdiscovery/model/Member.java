@@ -43,6 +43,9 @@ public record Member(
 
     /** Returns a copy without labels and further instances, which needs little memory. */
     Member withFirstInstance() {
+        if (metadata.isEmpty() || metadata.get().labels().isEmpty() && instances().size() <= 1) {
+            return this;
+        }
         Optional<NodeMetadata> first =
                 metadata.map(
                         all ->

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.model;
 
+import org.jspecify.annotations.Nullable;
+
 import java.time.Instant;
 
 /**
@@ -36,6 +38,19 @@ public record NodeId(Address address, long generation) implements Comparable<Nod
     /** Returns when the process started, by the clock of its machine. */
     public Instant started() {
         return Instant.ofEpochMilli(generation >> RANDOM_BITS);
+    }
+
+    // Written out, because the generated methods are slow until the JVM has compiled them.
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof NodeId it
+                && generation == it.generation
+                && address.equals(it.address);
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * address.hashCode() + Long.hashCode(generation);
     }
 
     @Override

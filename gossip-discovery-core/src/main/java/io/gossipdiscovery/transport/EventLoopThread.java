@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.Random;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -44,7 +44,7 @@ public final class EventLoopThread implements Executor, AutoCloseable {
         // Gives Netty a random machine id for the names of its channels. Otherwise it searches all
         // network interfaces for a MAC address, and logs a warning if there is none.
         byte[] id = new byte[8];
-        new SecureRandom().nextBytes(id);
+        new Random().nextBytes(id);
         String text = HexFormat.ofDelimiter(":").formatHex(id);
         System.getProperties().putIfAbsent("io.netty.machineId", text);
     }

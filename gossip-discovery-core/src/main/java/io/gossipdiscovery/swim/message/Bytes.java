@@ -7,9 +7,10 @@ import io.gossipdiscovery.model.NodeId;
 import org.jspecify.annotations.Nullable;
 
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -176,31 +177,28 @@ final class Bytes {
     String text(String value, int maxBytes) {
         byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
         byte[] copy = array(bytes, (int) varint(bytes.length, maxBytes));
-        try {
-            return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(copy)).toString();
-        } catch (CharacterCodingException e) {
-            throw new InvalidPacketException(Rejection.MALFORMED);
-        }
+        String text = new String(copy, StandardCharsets.UTF_8); // replaces invalid bytes
+        check(Arrays.equals(copy, text.getBytes(StandardCharsets.UTF_8)), Rejection.MALFORMED);
+        return text;
     }
 
-    /** A text of at most {@link Limits#NAME_BYTES}. */
+    /**
+     * A text of at most {@link Limits#NAME_BYTES}. Many members use the same names, so equal ones
+     * share their memory.
+     */
     String name(String value) {
-        return text(value, Limits.NAME_BYTES);
+        return text(value, Limits.NAME_BYTES).intern();
     }
 
     /** Labels of a node, or metadata of an instance. */
     SortedMap<String, String> texts(SortedMap<String, String> value) {
         SortedMap<String, String> copy = new TreeMap<>();
-        list(
-                        List.copyOf(value.entrySet()),
-                        Map.entry("", ""),
-                        it -> Map.entry(name(it.getKey()), text(it.getValue(), Limits.VALUE_BYTES)))
-                .forEach(it -> copy.put(it.getKey(), it.getValue()));
+        Iterator<Map.Entry<String, String>> entries = value.entrySet().iterator();
+        for (long left = varint(value.size()); left > 0; left--) {
+            Map.Entry<String, String> entry = isReading ? Map.entry("", "") : entries.next();
+            copy.put(name(entry.getKey()), text(entry.getValue(), Limits.VALUE_BYTES));
+        }
         return copy;
-    }
-
-    static void writeTexts(ByteBuffer out, SortedMap<String, String> texts) {
-        to(out).texts(texts);
     }
 
     /**

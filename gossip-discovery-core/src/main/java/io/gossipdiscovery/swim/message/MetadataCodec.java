@@ -20,6 +20,9 @@ import java.util.TreeMap;
 public final class MetadataCodec {
     private static final Instance ANY_INSTANCE = Instance.of("service", "id", "host", 0);
 
+    /** Sizes of the buffers to try. Most metadata fits the first one. */
+    private static final int[] BUFFER_BYTES = {1024, Limits.NODE_METADATA_BYTES};
+
     private MetadataCodec() {}
 
     /**
@@ -28,23 +31,28 @@ public final class MetadataCodec {
      * @throws IllegalArgumentException if it is larger than {@link Limits#NODE_METADATA_BYTES}
      */
     public static byte[] encode(NodeMetadata metadata) {
-        ByteBuffer out = ByteBuffer.allocate(Limits.NODE_METADATA_BYTES);
-        ByteBuffer one = ByteBuffer.allocate(Limits.NODE_METADATA_BYTES);
-        try {
-            Bytes.writeTexts(out, metadata.labels());
-            Bytes.writeVarint(out, metadata.instances().size());
-            for (Instance instance : metadata.instances()) {
-                writeInstance(one.clear(), instance);
-                one.flip();
-                Bytes.writeVarint(out, one.remaining());
-                out.put(one);
+        for (int maxBytes : BUFFER_BYTES) {
+            try {
+                return encode(metadata, maxBytes);
+            } catch (BufferOverflowException e) {
+                // try a larger buffer
             }
-        } catch (BufferOverflowException e) {
-            throw new IllegalArgumentException(
-                    "The metadata of all instances of this node is larger than "
-                            + Limits.NODE_METADATA_BYTES
-                            + " bytes. Register fewer instances or less metadata.",
-                    e);
+        }
+        throw new IllegalArgumentException(
+                "The metadata of all instances of this node is larger than "
+                        + Limits.NODE_METADATA_BYTES
+                        + " bytes. Register fewer instances or less metadata.");
+    }
+
+    private static byte[] encode(NodeMetadata metadata, int maxBytes) {
+        ByteBuffer out = ByteBuffer.allocate(maxBytes);
+        ByteBuffer one = ByteBuffer.allocate(maxBytes);
+        Bytes.to(out).texts(metadata.labels());
+        Bytes.writeVarint(out, metadata.instances().size());
+        for (Instance instance : metadata.instances()) {
+            transfer(Bytes.to(one.clear()), instance);
+            Bytes.writeVarint(out, one.flip().remaining());
+            out.put(one);
         }
         return Arrays.copyOf(out.array(), out.position());
     }
@@ -63,10 +71,6 @@ public final class MetadataCodec {
         } catch (InvalidPacketException | IllegalArgumentException e) {
             return null;
         }
-    }
-
-    private static void writeInstance(ByteBuffer out, Instance instance) {
-        transfer(Bytes.to(out), instance);
     }
 
     private static Instance transfer(Bytes bytes, Instance instance) {
