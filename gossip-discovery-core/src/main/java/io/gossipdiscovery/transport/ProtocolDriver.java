@@ -46,10 +46,13 @@ public final class ProtocolDriver implements TransportListener {
     private static final long LATE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     /**
-     * After a late wake-up, the event loop reads the sockets this often before timers run. Once is
-     * not enough: a TCP connection is accepted first, and read in the next turn.
+     * After a late wake-up, timers wait for this many turns of the event loop without a packet. One
+     * is not enough: a TCP connection is accepted first, and read in the next turn.
      */
-    private static final int READING_TURNS = 8;
+    private static final int EMPTY_TURNS = 3;
+
+    /** Maximum number of turns that timers wait. Enough to read a full socket buffer. */
+    private static final int MAX_READING_TURNS = 128;
 
     /** Minimum time from an exception to the next wake-up. Limits the CPU load if it repeats. */
     private static final long FAILURE_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -66,6 +69,7 @@ public final class ProtocolDriver implements TransportListener {
     private long deadlineNanos = Timers.NO_DEADLINE;
     private @Nullable Future<?> nextWakeUp;
     private int readingTurns;
+    private int emptyTurns;
 
     /** Creates a driver, which does nothing before {@link #start}. */
     public ProtocolDriver(
@@ -113,6 +117,7 @@ public final class ProtocolDriver implements TransportListener {
 
     @Override
     public boolean packetReceived(TransportKind kind, Address from, ByteBuffer packet) {
+        emptyTurns = 0;
         handle(now -> swim.receive(now, kind, from, packet));
         return true;
     }
@@ -209,13 +214,15 @@ public final class ProtocolDriver implements TransportListener {
 
     private void wakeUp() {
         boolean isLate = System.nanoTime() - deadlineNanos >= LATE_NANOS;
-        if (isLate && readingTurns < READING_TURNS) {
+        if (isLate && emptyTurns < EMPTY_TURNS && readingTurns < MAX_READING_TURNS) {
+            emptyTurns++;
             readingTurns++;
             // A delay of 0 would run in this turn. The next turn reads the sockets first.
             nextWakeUp = loop.schedule(this::wakeUp, 1, TimeUnit.NANOSECONDS);
             return;
         }
         readingTurns = 0;
+        emptyTurns = 0;
         nextWakeUp = null;
         deadlineNanos = Timers.NO_DEADLINE;
         handle(swim::advance);

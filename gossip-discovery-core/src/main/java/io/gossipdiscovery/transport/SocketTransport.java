@@ -33,8 +33,11 @@ public final class SocketTransport implements Transport {
     /** Space for one received packet: more than the maximum, so that a larger one is noticed. */
     private static final int BUFFER_BYTES = 2048;
 
-    /** Maximum number of packets read in one turn of the event loop. */
-    private static final int MAX_READS = 1024;
+    /**
+     * Maximum number of packets read in one turn of the event loop. Replies and TCP connections
+     * wait for the end of the turn.
+     */
+    private static final int MAX_READS = 32;
 
     /** Size of the buffers in the kernel, so that a short pause loses no packets. */
     private static final int SOCKET_BUFFER_BYTES = 1 << 20;

@@ -11,7 +11,7 @@ import java.time.Duration;
  * @param inbound maximum number of connections from others. Multiplied by the maximum size of a
  *     packet, this limits the memory. Default 256
  * @param inboundPerHost maximum number of connections from one IP address. Default 64
- * @param outbound maximum number of connections to others. Default 64
+ * @param outbound maximum number of connections to others. Default 256
  * @param lifelines maximum number of idle connections from others. Usually there are three. Default
  *     64
  */
@@ -24,7 +24,7 @@ public record TcpLimits(
         int lifelines) {
 
     public static final TcpLimits DEFAULT =
-            new TcpLimits(Duration.ofSeconds(5), Duration.ofSeconds(2), 256, 64, 64, 64);
+            new TcpLimits(Duration.ofSeconds(5), Duration.ofSeconds(2), 256, 64, 256, 64);
 
     public TcpLimits withFrameTimeout(Duration frameTimeout) {
         return new TcpLimits(
