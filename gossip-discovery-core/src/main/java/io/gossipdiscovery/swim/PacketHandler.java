@@ -107,8 +107,8 @@ final class PacketHandler {
     void merge(Packet packet) {
         boolean mustGossip =
                 packet.rumors().size() <= MAX_GOSSIPED_RUMORS
-                        && !sync.isCatchingUp()
-                        && !(packet.message() instanceof Message.Announcement);
+                        && !(packet.message() instanceof Message.Announcement)
+                        && !(packet.message() instanceof Message.SyncReply && sync.isCatchingUp());
         boolean repeatsRefutedSuspicion = false;
         for (Rumor rumor : packet.rumors()) {
             if (rumor instanceof Rumor.StatusRumor status) {
@@ -125,7 +125,7 @@ final class PacketHandler {
             sender.sendOwnStatus(packet.sender()); // it has missed our refutation
         }
         sync.fetchMetadata(packet);
-        sync.addSender(packet.sender());
+        sync.addSender(packet);
     }
 
     private void reportHeldVersion(Packet packet, NodeId owner, long version) {
@@ -177,8 +177,7 @@ final class PacketHandler {
             probeIfUnproven(packet, request);
         } else if (message instanceof Message.SyncReply reply) {
             sync.handleReply(packet, reply);
-        } else if (message instanceof Message.Busy) {
-            sync.handleBusy(packet);
+
         } else if (message instanceof Message.MetadataRequest request) {
             sync.handleMetadataRequest(packet, request);
         } else if (message instanceof Message.Unreachable at) {

@@ -10,7 +10,6 @@ import io.gossipdiscovery.swim.failuredetector.FailureDetector;
 import io.gossipdiscovery.swim.gossip.Gossiper;
 import io.gossipdiscovery.swim.gossip.PacketSender;
 import io.gossipdiscovery.swim.membership.MemberChange;
-import io.gossipdiscovery.swim.membership.MemberState;
 import io.gossipdiscovery.swim.membership.Membership;
 import io.gossipdiscovery.swim.message.Message;
 import io.gossipdiscovery.swim.message.Packet;
@@ -86,8 +85,8 @@ public final class Swim {
         sender = new PacketSender(context, membership.members());
         gossiper = new Gossiper(context, membership.members(), sender);
         failureDetector = new FailureDetector(context, membership, sender);
-        sync = new Sync(context, membership, sender, gossiper);
         joiner = new Joiner(context, membership, sender);
+        sync = new Sync(context, membership, sender, gossiper, joiner);
         applicationMessages = new ApplicationMessages(context, membership.members(), sender);
         packetHandler =
                 new PacketHandler(
@@ -98,7 +97,7 @@ public final class Swim {
     public void start(long nowNanos) {
         context.timers().start(nowNanos);
         membership.localMember().start();
-        sync.start();
+
         failureDetector.start();
         joiner.start();
         applyMemberChanges();
@@ -279,7 +278,7 @@ public final class Swim {
 
     /** All members that this node knows, itself first. Dead ones are remembered for a while. */
     public List<Member> members() {
-        return membership.members().all().stream().map(MemberState::snapshot).toList();
+        return membership.members().snapshots();
     }
 
     /** Number of other live members. */
@@ -329,7 +328,7 @@ public final class Swim {
         rejoinTimer = context.timers().schedule(MAX_REJOIN_NANOS, "rejoin", this::endRejoin);
         membership.forgetAll();
         applyMemberChanges();
-        sync.start();
+
         joiner.start();
     }
 

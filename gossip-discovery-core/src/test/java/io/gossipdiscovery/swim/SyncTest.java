@@ -19,6 +19,7 @@ import io.gossipdiscovery.swim.message.WireFormat;
 
 import org.junit.jupiter.api.Test;
 
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
@@ -29,9 +30,8 @@ import java.util.stream.IntStream;
 /** Two nodes with different views exchange only what differs. */
 class SyncTest {
     /** Equal to the limits in {@code SyncResponder}. */
-    private static final int REQUESTS_PER_INTERVAL = 256;
+    private static final int REQUESTS_PER_INTERVAL = 1024;
 
-    private static final int REFERRALS_PER_INTERVAL = 1024;
     private static final long BYTES_PER_SECOND = 8L << 20;
 
     private static final NodeId A = nodeId(2, 100);
@@ -45,6 +45,23 @@ class SyncTest {
         Message.SyncReply reply = (Message.SyncReply) node.sent.get(0).message();
         assertThat(reply.buckets().cardinality()).isEqualTo(1 << BITS);
         assertThat(node.sentRumors(Rumor.StatusRumor.class)).hasSize(3);
+    }
+
+    @Test
+    void aNodeThatLacksTheLatestMembersGetsOnlyThese() {
+        TestNode node = withEqualView();
+        Message.SyncRequest earlierView = requestSync(node);
+        List<NodeId> latest = owners(500); // enough to change each bucket
+        latest.forEach(
+                owner -> node.receive(A, new Rumor.Alive(owner, 1), metadata(owner, 1, "shop")));
+        node.sent.clear();
+
+        node.receiveByTcp(A, earlierView);
+
+        assertThat(node.sentRumors(Rumor.Alive.class))
+                .extracting(Rumor::about)
+                .containsExactlyInAnyOrderElementsOf(latest);
+        assertThat(node.sentRumors(Rumor.Metadata.class)).hasSameSizeAs(latest);
     }
 
     @Test
@@ -114,16 +131,16 @@ class SyncTest {
     }
 
     @Test
-    void syncRequestsAboveTheLimitGetBusyThenNoAnswer() {
+    void syncRequestsAboveTheLimitAreDropped() {
         TestNode node = withEqualView();
         for (int i = 0; i < 2_000; i++) {
             node.receiveByTcp(A, differingRequest());
         }
         assertThat(node.sent.stream().filter(s -> s.message() instanceof Message.SyncReply))
                 .hasSize(REQUESTS_PER_INTERVAL);
-        assertThat(node.sent.stream().filter(s -> s.message() instanceof Message.Busy))
-                .hasSize(REFERRALS_PER_INTERVAL);
-        assertThat(node.rejections).hasSize(720).containsOnly(Rejection.CAPACITY);
+        assertThat(node.rejections)
+                .hasSize(2_000 - REQUESTS_PER_INTERVAL)
+                .containsOnly(Rejection.CAPACITY);
     }
 
     @Test
@@ -154,20 +171,33 @@ class SyncTest {
     }
 
     @Test
-    void afterBusyANamedMemberIsAskedInstead() {
+    void anOutdatedRumorInASyncReplyIsCorrected() {
         TestNode node = withEqualView();
-        node.run(400);
+        node.receive(B, new Rumor.Left(B, 1, 0));
+        Message.SyncRequest request = requestSync(node);
         node.sent.clear();
-        node.receive(A, new Message.Ping(5, 42));
-        node.sent.clear();
-        node.receive(A, new Message.Busy(), new Rumor.Alive(B, 1));
-        assertThat(node.sent)
-                .singleElement()
-                .returns(B.address(), TestNode.Sent::to)
-                .matches(s -> s.message() instanceof Message.SyncRequest);
-        node.sent.clear();
-        node.receive(A, new Message.Busy());
-        assertThat(node.sent).as("Busy from a node that was not asked").isEmpty();
+
+        node.receive(
+                A,
+                new Message.SyncReply(request.salt(), BITS, new BitSet()),
+                new Rumor.Alive(B, 1));
+
+        assertThat(node.sentRumors(Rumor.Left.class)).extracting(Rumor::about).containsExactly(B);
+    }
+
+    @Test
+    void aSeedBecomesAMemberOnlyWithItsSyncReply() {
+        TestNode node = TestNode.withMembers();
+
+        node.receive(A, new Message.Pull(42));
+        Message.SyncRequest request = node.takeSent(Message.SyncRequest.class).get(0);
+        assertThat(node.swim.peers()).isZero();
+
+        node.receive(
+                A,
+                new Message.SyncReply(request.salt(), BITS, new BitSet()),
+                new Rumor.Alive(A, 1));
+        assertThat(node.swim.peers()).isOne();
     }
 
     @Test
@@ -205,9 +235,10 @@ class SyncTest {
         assertThat(node.sentRumors(Rumor.StatusRumor.class))
                 .extracting(Rumor::about)
                 .containsAll(neighbours);
-        assertThat(node.sentRumors(Rumor.MetadataVersion.class))
-                .extracting(Rumor::about)
-                .containsAll(neighbours);
+        List<Rumor> sent = new ArrayList<>(node.sentRumors(Rumor.MetadataVersion.class));
+        assertThat(sent).as("announced").isNotEmpty();
+        sent.addAll(node.sentRumors(Rumor.Metadata.class));
+        assertThat(sent).extracting(Rumor::about).containsAll(neighbours);
     }
 
     @Test
@@ -215,12 +246,15 @@ class SyncTest {
         TestNode node = withEqualView();
         List<NodeId> owners = owners(150);
         owners.forEach(owner -> node.receive(owner, largeMetadata(owner)));
+        node.run(6_000); // until the cluster no longer counts as growing
         receiveEmptyReply(node, requestSync(node));
         assertThat(sentMetadataBytes(node)).isBetween(BYTES_PER_SECOND / 2, BYTES_PER_SECOND);
         assertThat(node.sentRumors(Rumor.MetadataVersion.class))
                 .as("announced instead of sent")
                 .hasSizeGreaterThan(10);
-        assertThat(node.sentRumors(Rumor.Alive.class)).extracting(Rumor::about).containsAll(owners);
+        assertThat(node.sentRumors(Rumor.StatusRumor.class))
+                .extracting(Rumor::about)
+                .containsAll(owners);
     }
 
     @Test
@@ -237,8 +271,11 @@ class SyncTest {
 
     @Test
     void aUdpOnlyRequestUsesTheSmallestBuckets() {
-        TestNode node = TestNode.withMembers(A);
+        TestNode node = TestNode.withMembers();
+
+        node.receive(A, new Message.Pull(42));
         node.run(2_000);
+        node.receive(A, new Message.Pull(42));
         assertThat(node.takeSent(Message.SyncRequest.class))
                 .filteredOn(Message.SyncRequest::isUdpOnly)
                 .isNotEmpty()

@@ -33,9 +33,6 @@ import java.util.stream.Stream;
 public final class GossipTestCluster implements AutoCloseable {
     private static final String HOST = "127.0.0.1";
 
-    /** Longer than a running node needs to reply, even on a busy machine. */
-    private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(5);
-
     /** Longer than the 30 s for which nodes wait for a member that seems to hang. */
     private static final Duration CONVERGENCE_TIMEOUT = Duration.ofSeconds(60);
 
@@ -153,9 +150,6 @@ public final class GossipTestCluster implements AutoCloseable {
      */
     public synchronized void partition(int... oneSide) {
         isChanged = true;
-        if (cutOff.isEmpty()) {
-            awaitReplies();
-        }
         cutOff.clear();
         IntStream.of(oneSide).forEach(cutOff::add);
         Set<Address> addresses = new HashSet<>();
@@ -234,24 +228,6 @@ public final class GossipTestCluster implements AutoCloseable {
                 GossipDiscovery.start(config.bind(bind), new FixedSeeds(first.size()), network);
         first.get(node).forEach(started::register);
         return started;
-    }
-
-    /**
-     * Waits a few seconds until each node has got a reply from each other one. If a member has
-     * never replied, a node does not consider that it may be cut off itself.
-     */
-    private void awaitReplies() {
-        long deadline = System.nanoTime() + REPLY_TIMEOUT.toNanos();
-        for (GossipDiscovery node : running().toList()) {
-            for (GossipDiscovery other : running().filter(it -> it != node).toList()) {
-                Address address = other.self().address();
-                node.checkNow(address);
-                while (node.explain(address).lastReply() == null
-                        && System.nanoTime() - deadline < 0) {
-                    LockSupport.parkNanos(POLL_NANOS);
-                }
-            }
-        }
     }
 
     /**

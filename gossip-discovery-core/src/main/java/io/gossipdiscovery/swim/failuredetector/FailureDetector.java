@@ -2,6 +2,7 @@ package io.gossipdiscovery.swim.failuredetector;
 
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.FailureEvidence;
+import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.swim.gossip.PacketSender;
 import io.gossipdiscovery.swim.membership.MemberChange;
@@ -40,9 +41,13 @@ public final class FailureDetector {
      */
     private static final int PROVEN_PROBES = 3;
 
+    /** Number of members to which this node repeats a suspicion that had no effect. */
+    private static final int REPEAT_RECEIVERS = 8;
+
     private final SwimContext context;
     private final Membership membership;
     private final MemberList members;
+    private final PacketSender sender;
     private final LocalHealth localHealth;
     private final Isolation isolation;
     private final Prober prober;
@@ -54,6 +59,7 @@ public final class FailureDetector {
         this.context = context;
         this.membership = membership;
         this.members = membership.members();
+        this.sender = sender;
         localHealth = new LocalHealth(context);
         isolation = new Isolation(context, members);
         prober = new Prober(context, membership, sender, localHealth, isolation);
@@ -81,6 +87,7 @@ public final class FailureDetector {
         boolean isIsolated = isolation.isIsolated();
         startPeriodIn(isIsolated ? interval : localHealth.stretch(interval));
         boolean isSearching = isIsolated || prober.someMembersMayNotExist();
+
         if (prober.someMembersMayNotExist()) {
             members.sample(PROVEN_PROBES, member -> member.contact().hasAnswered)
                     .forEach(prober::probe);
@@ -114,6 +121,9 @@ public final class FailureDetector {
         boolean isOurs = report.reporter().equals(members.self().id());
         if (isOurs && suspicion.reporterCount() == 1) {
             suspicion.stretch(localHealth.stretchFactor());
+            long halfNanos = (suspicion.deadlineNanos() - context.now()) / 2;
+            context.timers()
+                    .schedule(halfNanos, "repeat suspicion", () -> repeat(suspect, suspicion));
         }
         long remainingNanos = Math.max(0, suspicion.deadlineNanos() - context.now());
         decideIn(remainingNanos, suspect, suspicion);
@@ -133,6 +143,17 @@ public final class FailureDetector {
         }
     }
 
+    /**
+     * Sends a suspicion again if it is neither confirmed nor refuted. Perhaps no member has
+     * received it.
+     */
+    private void repeat(MemberState suspect, Suspicion suspicion) {
+        if (suspect.suspicion() == suspicion && suspicion.reporterCount() == 1 && !isIsolated()) {
+            members.sample(REPEAT_RECEIVERS, member -> member.status() == MemberStatus.ALIVE)
+                    .forEach(member -> sender.sendSuspicions(TransportKind.UDP, member.id()));
+        }
+    }
+
     private void decideIn(long delayNanos, MemberState suspect, Suspicion suspicion) {
         context.timers().cancel(suspicion.timer);
         suspicion.timer =
@@ -148,7 +169,7 @@ public final class FailureDetector {
         if (membership.localMember().isLeaving()) {
             return;
         }
-        if (isolation.mayBeIsolated()) {
+        if (isolation.mayBeIsolated(suspicion.startNanos())) {
             // Probably this node is cut off, not the suspect. Decide later.
             decideIn(context.config().probe().intervalNanos(), suspect, suspicion);
         } else if (suspect.contact().probeFailedNanos >= suspicion.startNanos()) {

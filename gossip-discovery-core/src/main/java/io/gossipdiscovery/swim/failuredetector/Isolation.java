@@ -33,6 +33,8 @@ final class Isolation {
     private final Set<NodeId> answered = new LinkedHashSet<>();
     private Timers.@Nullable Timer timeout;
     private int failedProbes;
+    private int doubtfulProbes;
+    private long answeredNanos = Timers.NEVER;
     private boolean isIsolated;
 
     Isolation(SwimContext context, MemberList members) {
@@ -44,10 +46,24 @@ final class Isolation {
         return isIsolated;
     }
 
-    /** Whether this node is isolated, or will be if the next probe fails, too. */
-    boolean mayBeIsolated() {
-        boolean isUndecided = failedProbes == FAILED_PROBES - 1;
+    /**
+     * Whether this node is isolated, or may soon be: one more failed probe is enough, or several
+     * probes failed and none was answered since a time.
+     */
+    boolean mayBeIsolated(long sinceNanos) {
+        boolean isSilent = failedProbes + doubtfulProbes > 1 && !hasAnswerSince(sinceNanos);
+        boolean isUndecided =
+                failedProbes == FAILED_PROBES - 1 || failedProbes < FAILED_PROBES && isSilent;
         return isIsolated || isUndecided && members.clusterSize() >= MIN_CLUSTER_SIZE;
+    }
+
+    boolean hasAnswerSince(long nanos) {
+        return answeredNanos >= nanos;
+    }
+
+    /** Records a failed probe whose target may not exist. It cannot start an isolation. */
+    void doubtfulProbeFailed() {
+        doubtfulProbes++;
     }
 
     void probeFailed() {
@@ -69,6 +85,8 @@ final class Isolation {
 
     void probeAnswered(NodeId member) {
         failedProbes = 0;
+        doubtfulProbes = 0;
+        answeredNanos = context.now();
         if (isIsolated && answered.add(member)) {
             endIfAnswered();
         }

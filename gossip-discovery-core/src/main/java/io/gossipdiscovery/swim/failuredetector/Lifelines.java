@@ -30,6 +30,15 @@ final class Lifelines {
     /** Changes of the cluster are collected for this time before the neighbours are updated. */
     static final long UPDATE_DELAY_NANOS = 250_000_000L;
 
+    /**
+     * While the cluster grows, neighbours soon change again. An update then waits this long for
+     * each member.
+     */
+    private static final long GROWTH_DELAY_NANOS = 10_000_000L;
+
+    /** If an update has waited this long, further arrivals do not delay it. */
+    private static final long MAX_GROWTH_NANOS = 30_000_000_000L;
+
     /** Time until a broken lifeline is opened again, unless the cluster changes earlier. */
     static final long REOPEN_DELAY_NANOS = 10_000_000_000L;
 
@@ -45,6 +54,9 @@ final class Lifelines {
     private final Map<Address, NodeId> open = new LinkedHashMap<>();
 
     private Timers.@Nullable Timer update;
+
+    /** Time of the first change that waits for {@link #update}. */
+    private long firstChangeNanos;
 
     Lifelines(SwimContext context, MemberList members, PacketSender sender, Prober prober) {
         this.context = context;
@@ -62,9 +74,21 @@ final class Lifelines {
         if (change.member() == members.self() && !members.self().isLive()) {
             // The nodes that watch this one must know that it leaves, or they would probe it.
             neighbours(false).forEach(watcher -> sender.sendOwnStatus(watcher.id()));
-        } else if (update == null || !update.isSet()) {
-            update = context.timers().schedule(UPDATE_DELAY_NANOS, "lifelines", this::update);
+            return;
         }
+        if (update == null || !update.isSet()) {
+            firstChangeNanos = context.now();
+            updateIn(UPDATE_DELAY_NANOS);
+        }
+        boolean mayWait = context.now() - firstChangeNanos < MAX_GROWTH_NANOS;
+        if (members.isGrowing() && change.before() == null && mayWait) {
+            updateIn(2 * UPDATE_DELAY_NANOS + GROWTH_DELAY_NANOS * members.clusterSize());
+        }
+    }
+
+    private void updateIn(long delayNanos) {
+        context.timers().cancel(update);
+        update = context.timers().schedule(delayNanos, "lifelines", this::update);
     }
 
     private void update() {

@@ -54,6 +54,13 @@ final class Probe {
         this.startNanos = startNanos;
     }
 
+    /** Whether this node has seen for itself that the target is no invented member. */
+    boolean targetExists() {
+        return member.contact().hasAnswered
+                || tcp == TcpAnswer.ACCEPTED
+                || tcp == TcpAnswer.REFUSED;
+    }
+
     /** Whether other members got no reply either, and none that is still ALIVE owes an answer. */
     boolean isConfirmed() {
         return !nacks.isEmpty()

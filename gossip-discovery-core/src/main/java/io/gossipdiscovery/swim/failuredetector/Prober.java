@@ -30,6 +30,9 @@ final class Prober {
     /** After a refused TCP connection, wait at least {@code timeout / 5} for a UDP reply. */
     static final int MIN_REFUSAL_WAIT_DIVISOR = 5;
 
+    /** While many nodes start, they are slow to reply. Probes then wait this many times longer. */
+    private static final int GROWTH_FACTOR = 8;
+
     /** Refusals are always credible if at most this number of members refuse. */
     private static final int MAX_REFUSALS = 2;
 
@@ -51,7 +54,6 @@ final class Prober {
     private final Isolation isolation;
     private final Map<Long, Probe> bySequence = new HashMap<>();
     private final Map<NodeId, Probe> byTarget = new HashMap<>();
-    private long answeredNanos = Timers.NEVER;
 
     /** When a probe last failed whose target had never answered this node. */
     private long unprovenFailedNanos = Timers.NEVER;
@@ -106,8 +108,8 @@ final class Prober {
             fail(probe, isFrozen ? FailureEvidence.FROZEN : FailureEvidence.NO_REPLY);
             return;
         }
-        long timeoutNanos = localHealth.stretch(config.timeoutNanos());
-        probe.timer = context.timers().schedule(timeoutNanos, "probe", () -> nextAttempt(probe));
+
+        probe.timer = context.timers().schedule(timeoutNanos(), "probe", () -> nextAttempt(probe));
         probe.attempts++;
         pingByUdp(probe);
         if (probe.attempts > 1) {
@@ -116,6 +118,15 @@ final class Prober {
         if (probe.attempts == config.attempts()) {
             pingByTcp(probe); // only now, because TCP needs more packets than UDP
         }
+    }
+
+    /** Returns the time for one attempt. It is longer if this node or the cluster is busy. */
+    private long timeoutNanos() {
+        int factor = localHealth.stretchFactor();
+        if (members.isGrowing() && !someMembersMayNotExist()) {
+            factor = Math.max(factor, GROWTH_FACTOR);
+        }
+        return Math.max(factor * config.timeoutNanos(), context.timers().busyNanos());
     }
 
     private void pingByUdp(Probe probe) {
@@ -148,7 +159,7 @@ final class Prober {
         ProbeReport report = probe.report(null, evidence, context.now());
         context.listeners().notify(l -> l.probeEnded(report));
         probe.member.contact().probeFailedNanos = context.now();
-        if (!probe.member.contact().hasAnswered) {
+        if (!probe.targetExists()) {
             unprovenFailedNanos = context.now();
         }
         NodeId self = members.self().id();
@@ -156,6 +167,8 @@ final class Prober {
                 new Rumor.Suspect(probe.target, probe.member.incarnation(), self, evidence), true);
         if (evidence == FailureEvidence.NO_REPLY && mayBeOwnFault(probe)) {
             isolation.probeFailed();
+        } else if (evidence == FailureEvidence.NO_REPLY) {
+            isolation.doubtfulProbeFailed();
         }
     }
 
@@ -165,8 +178,8 @@ final class Prober {
      * shortly before.
      */
     private boolean mayBeOwnFault(Probe probe) {
-        return probe.member.contact().hasAnswered
-                || answeredNanos < probe.startNanos - config.intervalNanos();
+        return probe.targetExists()
+                || !isolation.hasAnswerSince(probe.startNanos - config.intervalNanos());
     }
 
     /**
@@ -185,7 +198,6 @@ final class Prober {
             return;
         }
         end(probe);
-        answeredNanos = context.now();
         probe.member.contact().hasAnswered = true;
         probe.member.contact().answeredNanos = context.now();
         probe.member.contact().refusedNanos = Timers.NEVER;

@@ -3,6 +3,7 @@ package io.gossipdiscovery.swim.gossip;
 import io.gossipdiscovery.config.DisseminationConfig;
 import io.gossipdiscovery.config.DisseminationMode;
 import io.gossipdiscovery.model.FailureEvidence;
+import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.swim.membership.MemberChange;
 import io.gossipdiscovery.swim.membership.MemberList;
 import io.gossipdiscovery.swim.membership.MemberState;
@@ -32,14 +33,15 @@ import java.util.List;
 public final class Gossiper {
     /**
      * Maximum number of members to which a node sends its own news at once. In larger clusters,
-     * these pass the news on.
+     * half as many get the news and pass it on.
      */
-    static final int MAX_DIRECT = 64;
+    static final int MAX_DIRECT = 128;
 
-    /** Maximum number of members that a leaving node informs itself, each at least twice. */
-    private static final int MAX_LEAVE_RECEIVERS = 128;
+    /** Number of packets in each round of leave messages. */
+    private static final int LEAVE_PACKETS = 64;
 
-    private static final int LEAVE_ROUNDS = 2 * MAX_LEAVE_RECEIVERS / MAX_DIRECT;
+    /** Enough rounds to send the leave message twice to each receiver. */
+    private static final int LEAVE_ROUNDS = 2 * MAX_DIRECT / LEAVE_PACKETS;
 
     private final SwimContext context;
     private final DisseminationConfig config;
@@ -73,6 +75,9 @@ public final class Gossiper {
             return;
         }
         boolean isSelf = change.member() == members.self();
+        if (!isSelf && members.isGrowing() && isArrival(change)) {
+            return; // gossip would send each member a dozen times, but a sync sends it once
+        }
         if (isSelf && change.cause() instanceof Rumor.Left left) {
             leave(left);
             return;
@@ -85,12 +90,21 @@ public final class Gossiper {
         sender.queue().add(news);
         if (config.mode() != DisseminationMode.PULL) {
             startRoundWithin(config.eagerDelayNanos());
-            if (hasJoined && (isSelf || isProof(news))) {
+            boolean isWithinLimit = news instanceof Rumor.StatusRumor || sender.waitNanos() == 0;
+            if (hasJoined && isWithinLimit && (isSelf || isProof(news))) {
                 announce(news);
             } else if (news instanceof Rumor.Suspect && isReportedHere(news)) {
                 sender.sendGossip(change.member().id()); // so that it can refute this at once
             }
         }
+    }
+
+    /** Whether a change brings a new process, or its first instances. */
+    private static boolean isArrival(MemberChange change) {
+        Member before = change.before();
+        return change.cause() instanceof Rumor.Metadata
+                ? before == null || before.instances().isEmpty()
+                : change.cause() instanceof Rumor.Alive alive && alive.incarnation() == 1;
     }
 
     /** Whether this node itself found out that a process has ended. */
@@ -110,8 +124,9 @@ public final class Gossiper {
      * members, that is the second time.
      */
     private void announce(Rumor news) {
-        List<MemberState> receivers = members.sample(MAX_DIRECT, any -> true);
-        boolean isComplete = receivers.size() == members.live().size();
+        boolean isComplete = members.live().size() <= MAX_DIRECT;
+        List<MemberState> receivers =
+                members.sample(isComplete ? MAX_DIRECT : MAX_DIRECT / 2, any -> true);
         Message message = isComplete ? new Message.Announcement() : new Message.Gossip();
         send(receivers, message, news);
         if (isComplete && receivers.size() > config.fanOut()) {
@@ -147,7 +162,7 @@ public final class Gossiper {
         context.timers().cancel(round);
         sender.queue().clear();
         sender.queue().add(left); // answers to others carry it, too
-        List<MemberState> receivers = members.sample(MAX_LEAVE_RECEIVERS, any -> true);
+        List<MemberState> receivers = members.sample(MAX_DIRECT, any -> true);
         context.timers().schedule(0, "leave", () -> leaveRound(receivers, 0));
     }
 
@@ -162,20 +177,19 @@ public final class Gossiper {
         }
         long delayNanos = round < LEAVE_ROUNDS - 1 ? config.eagerDelayNanos() : 0;
         context.timers().schedule(delayNanos, "leave", () -> leaveRound(receivers, round + 1));
-        for (int i = 0; i < Math.min(MAX_DIRECT, receivers.size()); i++) {
-            int next = (round * MAX_DIRECT + i) % receivers.size();
+        for (int i = 0; i < Math.min(LEAVE_PACKETS, receivers.size()); i++) {
+            int next = (round * LEAVE_PACKETS + i) % receivers.size();
             sender.sendOwnStatus(receivers.get(next).id());
         }
     }
 
     private void startRoundWithin(long delayNanos) {
-        if (round != null && round.isSet()) {
-            if (round.deadlineNanos() - context.now() <= delayNanos) {
-                return;
-            }
+        long dueNanos =
+                context.now() + Math.max(delayNanos, isUrgent ? 0 : context.timers().busyNanos());
+        if (round == null || !round.isSet() || round.deadlineNanos() > dueNanos) {
             context.timers().cancel(round);
+            round = context.timers().schedule(dueNanos - context.now(), "gossip", this::round);
         }
-        round = context.timers().schedule(delayNanos, "gossip", this::round);
     }
 
     private void round() {

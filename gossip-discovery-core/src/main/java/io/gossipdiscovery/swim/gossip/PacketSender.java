@@ -149,22 +149,20 @@ public final class PacketSender {
     /**
      * Sends a sync request.
      *
-     * @param generation the generation to ask, or {@link WireFormat#ANY_GENERATION}
      * @param isIntroduction whether to add this node's status and metadata
      */
     public void sendSyncRequest(
             TransportKind transport,
-            Address to,
-            long generation,
+            NodeId to,
             Message.SyncRequest request,
             boolean isIntroduction) {
         PacketWriter packet = writer(transport);
-        packet.begin(members.self().id(), generation, request);
+        packet.begin(members.self().id(), to.generation(), request);
         if (isIntroduction) {
             addOwnStatus(packet);
             addOwnMetadata(packet);
         }
-        send(transport, to, packet);
+        send(transport, to.address(), packet);
     }
 
     /** Opens a connection that starts with a ping and then stays open. */
@@ -176,13 +174,6 @@ public final class PacketSender {
 
     public void closeLifeline(NodeId to) {
         context.outbox().closeLifeline(to.address());
-    }
-
-    /** Returns how many bytes of rumors fit beside this message. */
-    public int room(TransportKind transport, Message message) {
-        PacketWriter packet = writer(transport);
-        packet.begin(members.self().id(), WireFormat.ANY_GENERATION, message);
-        return packet.room();
     }
 
     /**

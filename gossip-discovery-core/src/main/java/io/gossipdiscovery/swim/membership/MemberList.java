@@ -5,6 +5,7 @@ import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.swim.message.Rumor;
+import io.gossipdiscovery.swim.runtime.SwimContext;
 
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +34,7 @@ public final class MemberList {
     static final int MAX_FORMER_ADDRESSES = 1_024;
 
     private final RandomGenerator random;
+    private final Growth growth;
     private final Map<Address, MemberState> byAddress = new LinkedHashMap<>();
     private final List<MemberState> live = new ArrayList<>(); // without this node
     private final Set<Address> formerAddresses = new LinkedHashSet<>();
@@ -40,9 +42,16 @@ public final class MemberList {
     private final MemberState self;
     private long viewHash;
 
+    /**
+     * A snapshot of each member, so that a change need not visit them all. Empty after a member was
+     * added or removed.
+     */
+    private final List<Member> snapshots = new ArrayList<>();
+
     /** Creates an empty list. {@link LocalMember#start} adds this node. */
-    public MemberList(NodeId self, RandomGenerator random) {
-        this.random = random;
+    public MemberList(SwimContext context, NodeId self) {
+        this.random = context.random();
+        this.growth = new Growth(context.timers());
         this.self = new MemberState(self, MemberStatus.ALIVE, 1);
     }
 
@@ -66,6 +75,17 @@ public final class MemberList {
         return Collections.unmodifiableCollection(byAddress.values());
     }
 
+    /** Returns an immutable copy of {@link #all}. */
+    public List<Member> snapshots() {
+        if (snapshots.isEmpty()) {
+            for (MemberState member : byAddress.values()) {
+                member.snapshotIndex = snapshots.size();
+                snapshots.add(member.snapshot());
+            }
+        }
+        return Collections.unmodifiableList(new ArrayList<>(snapshots));
+    }
+
     /** All ALIVE and SUSPECT members except this node, in random order. */
     public List<MemberState> live() {
         return Collections.unmodifiableList(live);
@@ -79,6 +99,11 @@ public final class MemberList {
     /** Hash of all live members and their metadata versions. Nodes that agree have equal hashes. */
     public long viewHash() {
         return viewHash;
+    }
+
+    /** Whether many members have arrived in the last seconds. See {@link Growth}. */
+    public boolean isGrowing() {
+        return growth.isGrowing();
     }
 
     /** Addresses of forgotten members that did not leave. They may still run behind a partition. */
@@ -111,6 +136,7 @@ public final class MemberList {
     void add(MemberState member, Rumor cause, boolean mustGossip) {
         byAddress.put(member.address(), member);
         formerAddresses.remove(member.address());
+        snapshots.clear();
         viewHash += member.hash();
         updateLive(member);
         changes.add(new MemberChange(member, null, member.snapshot(), cause, mustGossip));
@@ -122,8 +148,14 @@ public final class MemberList {
         viewHash -= member.hash();
         change.run();
         member.snapshot = null;
+        if (!snapshots.isEmpty()) {
+            snapshots.set(member.snapshotIndex, member.snapshot());
+        }
         viewHash += member.hash();
         updateLive(member);
+        if (before.metadata().isEmpty() && member.metadata() != null) {
+            growth.memberArrived(clusterSize());
+        }
         changes.add(new MemberChange(member, before, member.snapshot(), cause, mustGossip));
     }
 
@@ -133,6 +165,7 @@ public final class MemberList {
         }
         viewHash -= member.hash();
         removeLive(member);
+        snapshots.clear();
         if (member.status() != MemberStatus.LEFT) {
             formerAddresses.add(member.address());
             if (formerAddresses.size() > MAX_FORMER_ADDRESSES) {

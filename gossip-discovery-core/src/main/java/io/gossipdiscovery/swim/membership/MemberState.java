@@ -41,6 +41,9 @@ public final class MemberState {
     /** Index in {@link MemberList#live}, or -1 if the member is not in that list. */
     int liveIndex = -1;
 
+    /** Index in {@link MemberList#snapshots}. */
+    int snapshotIndex;
+
     /** The latest metadata, if there was no room for it, otherwise null. */
     MetadataLimit.@Nullable Refused refused;
 
@@ -50,7 +53,9 @@ public final class MemberState {
     private @Nullable NodeMetadata metadata;
     private byte[] encodedMetadata = {};
     private int countedMetadataBytes;
-    private Contact contact = new Contact();
+
+    /** Created when it is needed, because a node rarely meets most members of a large cluster. */
+    private @Nullable Contact contact;
 
     MemberState(NodeId id, MemberStatus status, long incarnation) {
         this.id = id;
@@ -86,6 +91,9 @@ public final class MemberState {
 
     /** What this node learned from its own contact with the member. */
     public Contact contact() {
+        if (contact == null) {
+            contact = new Contact();
+        }
         return contact;
     }
 
@@ -200,7 +208,7 @@ public final class MemberState {
     void restart(NodeId later) {
         id = later;
         dropMetadata();
-        contact = new Contact();
+        contact = null;
     }
 
     void dropMetadata() {

@@ -41,7 +41,7 @@ public final class Membership {
     public Membership(SwimContext context, NodeId self) {
         this.context = context;
         this.config = context.config().sync();
-        this.members = new MemberList(self, context.random());
+        this.members = new MemberList(context, self);
         this.localMember = new LocalMember(context, members);
         this.metadataLimit = new MetadataLimit(context, members);
     }
@@ -253,11 +253,14 @@ public final class Membership {
 
     private void replace(MemberState member, Rumor.StatusRumor rumor, boolean mustGossip) {
         boolean isComeback = isComeback(member, rumor);
+        // This node may have spread the suspicion, so it also spreads the refutation. Some members
+        // may be unable to receive it from the suspect itself.
+        boolean isRefutation = member.suspicion != null && rumor.status() == MemberStatus.ALIVE;
         lastChangeNanos = context.now();
         members.update(
                 member,
                 rumor,
-                mustGossip && isWorthGossiping(rumor),
+                (mustGossip || isRefutation) && isWorthGossiping(rumor),
                 () -> {
                     endStatus(member);
                     if (!member.id.equals(rumor.about())) {

@@ -24,7 +24,6 @@ import java.util.Objects;
  *   pull                A ── Pull(hash) ──► B       B ── Gossip with B's rumors ──► A
  *   sync, join          A ── SyncRequest ──► B      B ── SyncReply with what differs ──► A
  *                       A ── Gossip with what B lacks ──► B
- *                       if B is busy:               B ── Busy with other members ──► A
  *   large metadata      B ── MetadataVersion of T, in any packet ──► A
  *                       A ── MetadataRequest(T) ──► B    B ── Gossip with the metadata ──► A
  *   read-only client    C ── ViewRequest ──► A     A ── View with everything it knows ──► C
@@ -127,6 +126,11 @@ public sealed interface Message {
             }
         }
 
+        /** Returns the binary logarithm of the number of buckets. */
+        public int bucketBits() {
+            return Integer.numberOfTrailingZeros(bucketHashes.size());
+        }
+
         @Override
         public Message transfer(Bytes bytes) {
             return new SyncRequest(
@@ -142,7 +146,7 @@ public sealed interface Message {
      *
      * @param salt copied from the request
      * @param bucketBits binary logarithm of the number of buckets
-     * @param buckets the buckets that this packet covers
+     * @param buckets the buckets of which this packet contains all members
      */
     record SyncReply(long salt, int bucketBits, BitSet buckets) implements Message {
         public SyncReply {
@@ -161,9 +165,6 @@ public sealed interface Message {
                     BitSet.valueOf(bytes.content(buckets.toByteArray())));
         }
     }
-
-    /** The sender has too many sync requests. The rumors name other members to ask. */
-    record Busy() implements Message {}
 
     /** Asks for the metadata of some members. */
     record MetadataRequest(List<NodeId> owners) implements Message {

@@ -31,7 +31,7 @@ final class MessageCodec {
         add(8, new Message.Replaced(0, 0));
         add(9, new Message.SyncRequest(0, 0, false, Collections.nCopies(64, (short) 0)));
         add(10, new Message.SyncReply(0, WireFormat.MIN_BUCKET_BITS, new BitSet()));
-        add(11, new Message.Busy());
+
         add(24, new Message.Pull(0));
         add(25, new Message.Unreachable("", 0));
         add(26, new Message.ViewRequest());

@@ -23,4 +23,9 @@ public record SwimContext(
     public long now() {
         return timers.now();
     }
+
+    /** Returns 75 to 125 % of a time, so that nodes started together do not act together. */
+    public long withJitter(long nanos) {
+        return nanos * 3 / 4 + random.nextLong(nanos / 2);
+    }
 }

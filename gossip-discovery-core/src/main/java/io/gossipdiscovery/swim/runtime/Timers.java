@@ -16,9 +16,13 @@ public final class Timers {
     /** A time before all others, for things that have not happened yet. */
     public static final long NEVER = Long.MIN_VALUE / 2;
 
+    /** If a timer is late, the machine counts as busy for this many times the delay. */
+    private static final int BUSY_FACTOR = 10;
+
     private final TreeSet<Timer> timers = new TreeSet<>();
     private long sequence;
     private long nowNanos;
+    private long busyUntilNanos;
 
     /** The driver's clock minus {@link #now}. Grows with each pause of the process. */
     private long offsetNanos;
@@ -56,7 +60,20 @@ public final class Timers {
         long pauseNanos = lateNanos > pauseThresholdNanos ? lateNanos : 0;
         offsetNanos += pauseNanos;
         nowNanos = Math.max(nowNanos, next - pauseNanos);
+        if (lateNanos > 0) {
+            long busyNanos = BUSY_FACTOR * Math.min(lateNanos, pauseThresholdNanos);
+            busyUntilNanos = Math.max(busyUntilNanos, nowNanos + busyNanos);
+        }
         return pauseNanos;
+    }
+
+    /**
+     * Returns how much longer the machine counts as busy, because timers were late. Gossip and
+     * probes wait this long. Otherwise, late replies would cause suspicions, and their gossip more
+     * late replies.
+     */
+    public long busyNanos() {
+        return Math.max(0, busyUntilNanos - nowNanos);
     }
 
     /** Runs the action after the delay, unless it is canceled. */

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Looks for the rest of the cluster, for as long as the node runs. Without peers, it asks the seeds
@@ -69,6 +70,11 @@ public final class Joiner {
         }
     }
 
+    /** Returns the first seed that is a live member. Nodes with equal seeds choose the same one. */
+    Optional<MemberState> firstLiveSeed() {
+        return seeds.stream().filter(this::isLive).findFirst().map(members::get);
+    }
+
     private void startRoundIn(long delayNanos) {
         context.timers().cancel(round);
         round = context.timers().schedule(delayNanos, "join", this::round);
@@ -82,7 +88,7 @@ public final class Joiner {
         boolean hasPeers = !members.live().isEmpty();
         int stretch = 1 + members.clusterSize() / MEMBERS_PER_INTERVAL;
         startRoundIn(
-                withJitter(
+                context.withJitter(
                         hasPeers
                                 ? config.rejoinIntervalNanos() * stretch
                                 : config.joinIntervalNanos()));
@@ -130,10 +136,5 @@ public final class Joiner {
             picked.add(rest.remove(context.random().nextInt(rest.size())));
         }
         return picked;
-    }
-
-    /** Returns 75 to 125 % of a time, so that nodes started together do not ask together. */
-    private long withJitter(long nanos) {
-        return nanos * 3 / 4 + context.random().nextLong(nanos / 2);
     }
 }

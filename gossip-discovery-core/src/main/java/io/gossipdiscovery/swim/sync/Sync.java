@@ -1,7 +1,6 @@
 package io.gossipdiscovery.swim.sync;
 
 import io.gossipdiscovery.config.SyncConfig;
-import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.swim.gossip.Gossiper;
 import io.gossipdiscovery.swim.gossip.PacketSender;
@@ -28,21 +27,6 @@ public final class Sync {
     /** Sync after this many intervals without an equal view, even while news keeps arriving. */
     private static final int MAX_INTERVALS_WITHOUT_MATCH = 2;
 
-    /** A new node syncs this often in an interval until it meets an equal view. */
-    private static final int CATCH_UPS_PER_INTERVAL = 4;
-
-    /** After this many syncs, a new node stops hurrying, even if no view was equal. */
-    private static final int MAX_CATCH_UPS = 40;
-
-    /**
-     * Up to this cluster size, a new node gossips what it learns. In larger clusters, it does not,
-     * as the other members know it already.
-     */
-    private static final int SMALL_CLUSTER = 64;
-
-    /** Maximum number of times that busy members pass one sync on to others. */
-    private static final int MAX_REFERRALS = 3;
-
     private final SwimContext context;
     private final SyncConfig config;
     private final Membership membership;
@@ -50,6 +34,7 @@ public final class Sync {
     private final PacketSender sender;
     private final Gossiper gossiper;
     private final SyncResponder responder;
+    private final CatchUp catchUp;
     private final MetadataFetcher metadataFetcher;
     private final PropagationTracker propagation;
 
@@ -60,23 +45,22 @@ public final class Sync {
     private long lastEqualViewNanos;
     private int fruitlessSyncs;
     private int attempts;
-    private int referrals;
 
-    /** Whether this node is new and has not met an equal view yet. */
-    private boolean isBehind = true;
-
-    private int catchUps;
-    private Timers.@Nullable Timer catchUpTimer;
     private Timers.@Nullable Timer compareAgain;
 
     public Sync(
-            SwimContext context, Membership membership, PacketSender sender, Gossiper gossiper) {
+            SwimContext context,
+            Membership membership,
+            PacketSender sender,
+            Gossiper gossiper,
+            Joiner joiner) {
         this.context = context;
         this.config = context.config().sync();
         this.membership = membership;
         this.members = membership.members();
         this.sender = sender;
         this.gossiper = gossiper;
+        this.catchUp = new CatchUp(context, members, sender, joiner);
         this.responder = new SyncResponder(context, members, sender);
         this.metadataFetcher = new MetadataFetcher(context, membership, sender);
         this.propagation = new PropagationTracker(context, membership, sender);
@@ -87,56 +71,45 @@ public final class Sync {
         return propagation;
     }
 
-    /** Syncs with one member after the other, until one has an equal view. */
-    public void start() {
-        isBehind = true;
-        catchUps = 0;
-        long intervalNanos = config.intervalNanos() / CATCH_UPS_PER_INTERVAL;
-        catchUpIn(intervalNanos / 2 + context.random().nextLong(intervalNanos));
-    }
-
     /** When another member last had an equal view. */
     public long lastEqualViewNanos() {
         return lastEqualViewNanos;
     }
 
-    /**
-     * Whether this node is new to a large cluster. It should not gossip then, because the other
-     * members already know what it learns.
-     */
+    /** Whether this node is new, or many others are. Then syncs bring what others know already. */
     public boolean isCatchingUp() {
-        return isBehind && members.clusterSize() > SMALL_CLUSTER;
+        return catchUp.isRunning();
     }
 
-    private void catchUpIn(long delayNanos) {
-        context.timers().cancel(catchUpTimer);
-        catchUpTimer = context.timers().schedule(delayNanos, "catch up", this::catchUp);
-    }
-
-    private void catchUp() {
-        if (!isBehind || membership.localMember().isLeaving()) {
+    /**
+     * Starts a sync with the sender of a packet if it is unknown or has restarted. A sender whose
+     * status rumor was in the packet is known already.
+     */
+    public void addSender(Packet packet) {
+        NodeId node = packet.sender();
+        if (members.isGrowing()) {
+            catchUp.start();
+        }
+        MemberState member = members.get(node.address());
+        if (member != null && member.id().generation() >= node.generation()) {
             return;
         }
-        catchUpIn(config.intervalNanos() / CATCH_UPS_PER_INTERVAL);
-        for (MemberState member : members.sample(1, any -> true)) {
-            catchUps++;
-            isBehind = catchUps < MAX_CATCH_UPS;
-            start(member.address(), member.id().generation());
-        }
-    }
-
-    /**
-     * Adds an unknown sender of a packet. Starts a sync with a sender that is unknown or has
-     * restarted. A sender whose status rumor was in the packet is known already.
-     */
-    public void addSender(NodeId node) {
-        MemberState member = members.get(node.address());
-        boolean isNew = member == null || member.id().generation() < node.generation();
-        if (member == null) {
+        boolean isAlone = members.live().isEmpty();
+        // A seed answers the first ping with a pull, but becomes a member only with its sync reply.
+        // Otherwise, all new nodes would probe a busy seed and declare it dead. If no path brings
+        // that reply, probes must find out why.
+        boolean waitsForReply =
+                isAlone
+                        && packet.message() instanceof Message.Pull
+                        && attempts < SyncExchange.Path.values().length;
+        if (member == null && !waitsForReply) {
             membership.findOrAdd(node);
         }
-        if (isNew && pauseIsOver(0)) {
-            start(node.address(), node.generation());
+        if (isAlone) {
+            catchUp.start();
+        }
+        if ((isAlone || !members.isGrowing()) && pauseIsOver(0)) {
+            start(node);
         }
     }
 
@@ -148,26 +121,36 @@ public final class Sync {
         }
         boolean areEqual = viewHash == members.viewHash();
         context.listeners().notify(l -> l.viewsCompared(node, areEqual));
+        boolean mustCatchUp = catchUp.hashReceived(node, viewHash);
         if (areEqual) {
             lastEqualViewNanos = context.now();
             fruitlessSyncs = 0;
             attempts = 0;
-            isBehind = false;
+
             context.timers().cancel(compareAgain);
             return;
         }
-        long lastChangeNanos = membership.lastChangeNanos();
-        if (lastChangeNanos > startedNanos) {
+        if (membership.lastChangeNanos() > startedNanos) {
             fruitlessSyncs = 0; // we have learned something since, perhaps by the last sync
             attempts = 0;
         }
-        boolean isQuiet = context.now() - lastChangeNanos >= config.quietNanos();
+        if (mustCatchUp) {
+            start(node);
+        } else if (!members.isGrowing()) {
+            startOrCompareLater(node);
+        }
+    }
+
+    private void startOrCompareLater(NodeId node) {
+        long busyNanos = context.timers().busyNanos(); // gossip takes longer by this time
+        boolean isQuiet =
+                context.now() - membership.lastChangeNanos() >= config.quietNanos() + busyNanos;
         boolean isOverdue =
                 context.now() - lastEqualViewNanos
-                        >= MAX_INTERVALS_WITHOUT_MATCH * config.intervalNanos();
+                        >= MAX_INTERVALS_WITHOUT_MATCH * (config.intervalNanos() + busyNanos);
         if ((isQuiet || isOverdue) && pauseIsOver(fruitlessSyncs)) {
             fruitlessSyncs = Math.min(fruitlessSyncs + 1, MAX_BACKOFF);
-            start(node.address(), node.generation());
+            start(node);
         } else if (compareAgain == null || !compareAgain.isSet()) {
             scheduleComparison(node);
         }
@@ -198,23 +181,19 @@ public final class Sync {
         return context.now() - startedNanos >= config.intervalNanos() << backoff;
     }
 
-    private void start(Address address, long generation) {
+    private void start(NodeId node) {
         if (membership.localMember().isLeaving()) {
             return;
         }
         // A random part, so that nodes do not sync in step.
         startedNanos = context.now() + context.random().nextLong(config.intervalNanos() / 4);
-        referrals = 0;
-        ask(address, generation, SyncExchange.Path.ofAttempt(attempts));
-        attempts++;
-        context.listeners().notify(l -> l.syncStarted());
-    }
 
-    private void ask(Address address, long generation, SyncExchange.Path path) {
+        context.listeners().notify(l -> l.syncStarted());
+        SyncExchange.Path path = SyncExchange.Path.ofAttempt(attempts++);
         TransportKind transport =
                 path == SyncExchange.Path.TCP_ONLY ? TransportKind.TCP : TransportKind.UDP;
-        exchange = new SyncExchange(context, members, sender, address, path);
-        sender.sendSyncRequest(transport, address, generation, exchange.request(), isBehind);
+        exchange = new SyncExchange(context, members, sender, node.address(), path);
+        sender.sendSyncRequest(transport, node, exchange.request(), catchUp.isRunning());
     }
 
     public void handleRequest(Packet packet, Message.SyncRequest request) {
@@ -225,16 +204,9 @@ public final class Sync {
     public void handleReply(Packet packet, Message.SyncReply reply) {
         if (exchange != null && !membership.localMember().isLeaving()) {
             exchange.handleReply(packet, reply);
-        }
-    }
-
-    /** The member that we asked is busy, so another one is asked. */
-    public void handleBusy(Packet packet) {
-        if (exchange == null || !exchange.isWith(packet.sender()) || ++referrals > MAX_REFERRALS) {
-            return;
-        }
-        for (MemberState other : members.sample(1, m -> !m.id().equals(packet.sender()))) {
-            ask(other.address(), other.id().generation(), exchange.path());
+            if (catchUp.isRunning()) {
+                attempts = 0; // a reply came, so the next sync needs no other path
+            }
         }
     }
 

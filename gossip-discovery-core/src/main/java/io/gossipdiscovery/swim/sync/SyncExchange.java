@@ -15,8 +15,10 @@ import io.gossipdiscovery.swim.runtime.SwimContext;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * One sync that this node started: it asks another node for what differs, and then sends back what
@@ -74,47 +76,45 @@ final class SyncExchange {
                 ViewDigest.hashes(members, bucketBits, salt));
     }
 
-    Path path() {
-        return path;
-    }
-
     boolean isUdpOnly() {
         return path == Path.UDP_ONLY;
     }
 
-    boolean isWith(NodeId node) {
-        return partner.equals(node.address());
-    }
-
-    /** Sends back what the partner lacks in the buckets that this packet covers. */
+    /**
+     * Sends back what the partner lacks in the buckets that this packet covers, and corrects
+     * outdated rumors.
+     */
     void handleReply(Packet packet, Message.SyncReply reply) {
-        if (!isWith(packet.sender()) || reply.salt() != salt || reply.bucketBits() != bucketBits) {
+        if (!partner.equals(packet.sender().address())
+                || reply.salt() != salt
+                || reply.bucketBits() != bucketBits) {
             return;
         }
         BitSet buckets = (BitSet) reply.buckets().clone();
         buckets.andNot(answeredBuckets);
-        if (buckets.isEmpty()) {
+        List<byte[]> statuses = corrections(packet);
+        if (buckets.isEmpty() && statuses.isEmpty()) {
             return;
         }
         answeredBuckets.or(buckets);
-        Map<Address, Rumor.StatusRumor> theirStatuses = new HashMap<>();
+        Set<Address> theirMembers = new LinkedHashSet<>();
         Map<NodeId, Long> theirVersions = new HashMap<>();
         for (Rumor rumor : packet.rumors()) {
             if (rumor instanceof Rumor.StatusRumor status) {
-                theirStatuses.put(status.about().address(), status);
+                theirMembers.add(status.about().address());
             } else {
                 theirVersions.put(rumor.about(), version(rumor));
             }
         }
-        List<byte[]> statuses = new ArrayList<>();
+
         List<MemberState> withMetadata = new ArrayList<>();
         for (MemberState member : members.all()) {
             if (!buckets.get(ViewDigest.bucket(member.address(), bucketBits))) {
                 continue;
             }
-            Rumor.StatusRumor theirs = theirStatuses.get(member.address());
+
             // A dead member that the partner does not know needs no mention.
-            if (theirs == null ? member.isLive() : isLower(theirs, member)) {
+            if (member.isLive() && !theirMembers.contains(member.address())) {
                 statuses.add(RumorCodec.encode(member.statusRumor(context.now())));
             }
             if (member.isLive()
@@ -124,6 +124,20 @@ final class SyncExchange {
             }
         }
         send(packet.sender(), statuses, withMetadata);
+    }
+
+    /** Returns the status of each member about which the packet has an outdated rumor. */
+    private List<byte[]> corrections(Packet packet) {
+        List<byte[]> statuses = new ArrayList<>();
+        for (Rumor rumor : packet.rumors()) {
+            MemberState ours = members.get(rumor.about().address());
+            if (ours != null
+                    && rumor instanceof Rumor.StatusRumor theirs
+                    && isLower(theirs, ours)) {
+                statuses.add(RumorCodec.encode(ours.statusRumor(context.now())));
+            }
+        }
+        return statuses;
     }
 
     private static boolean isLower(Rumor.StatusRumor theirs, MemberState ours) {
@@ -145,7 +159,7 @@ final class SyncExchange {
         for (MemberState member : withMetadata) {
             bytes += member.metadataBytes() + SyncResponder.RUMOR_HEADER_BYTES;
         }
-        int udpRoom = SyncResponder.MAX_UDP_PACKETS * sender.room(TransportKind.UDP, message);
+        int udpRoom = SyncResponder.MAX_UDP_PACKETS * sender.udpRoom();
         boolean isUdp = isUdpOnly() || path == Path.ANY && bytes <= udpRoom;
         List<byte[]> rumors = new ArrayList<>(statuses);
         long left = SyncResponder.BYTES_PER_SECOND;

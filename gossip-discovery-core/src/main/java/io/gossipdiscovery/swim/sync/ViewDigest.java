@@ -3,16 +3,14 @@ package io.gossipdiscovery.swim.sync;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.swim.membership.MemberList;
 import io.gossipdiscovery.swim.membership.MemberState;
-import io.gossipdiscovery.swim.message.Message;
 import io.gossipdiscovery.swim.message.WireFormat;
 
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
 
 /**
  * Divides the members into buckets by address, and computes a 16-bit hash of each bucket. Two nodes
- * compare these hashes to find what differs. One difference in 65,536 stays hidden, but only until
+ * compare these hashes to find what differs. Rarely, a collision hides a difference, but only until
  * the next sync, which uses another salt.
  */
 final class ViewDigest {
@@ -57,19 +55,13 @@ final class ViewDigest {
         }
         List<Short> hashes = new ArrayList<>(sums.length);
         for (long sum : sums) {
-            hashes.add((short) WireFormat.mix(sum ^ salt));
+            hashes.add(hash(sum, salt));
         }
         return hashes;
     }
 
-    /** Returns the buckets in which another view differs from ours. */
-    static BitSet differing(MemberList members, Message.SyncRequest request) {
-        int count = request.bucketHashes().size();
-        List<Short> own = hashes(members, Integer.numberOfTrailingZeros(count), request.salt());
-        BitSet differing = new BitSet(count);
-        for (int i = 0; i < count; i++) {
-            differing.set(i, !own.get(i).equals(request.bucketHashes().get(i)));
-        }
-        return differing;
+    /** Returns the hash of a bucket, from the sum of the hashes of its members. */
+    static short hash(long sum, long salt) {
+        return (short) WireFormat.mix(sum ^ salt);
     }
 }

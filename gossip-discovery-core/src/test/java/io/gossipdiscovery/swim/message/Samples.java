@@ -42,7 +42,6 @@ final class Samples {
                 new Message.SyncRequest(-9, 0, false, Collections.nCopies(512, (short) 0x1234)),
                 new Message.SyncReply(11, 6, BitSet.valueOf(new long[] {0x8001})),
                 new Message.SyncReply(12, 9, new BitSet()),
-                new Message.Busy(),
                 new Message.Unreachable("10.0.0.7", 8080),
                 new Message.Unreachable("h".repeat(128), 65535),
                 new Message.Replaced(7, 8),

@@ -15,6 +15,19 @@ class TimersTest {
     private final List<String> fired = new ArrayList<>();
 
     @Test
+    void aLateTimerMakesTheMachineBusyForTenTimesItsDelay() {
+        Timers late = new Timers();
+        late.schedule(100, "late", () -> {});
+
+        late.advanceTo(107, 50);
+        late.fireNext();
+        assertThat(late.busyNanos()).isEqualTo(70);
+
+        late.advanceTo(177, 50);
+        assertThat(late.busyNanos()).isZero();
+    }
+
+    @Test
     void timersFireInTheOrderOfTheirDeadlines() {
         schedule(30, "c");
         schedule(10, "a");

@@ -54,7 +54,7 @@ final class Packets {
                         new Message.Pull(0),
                         new Message.SyncRequest(1, 1, false, Collections.nCopies(64, (short) 1)),
                         new Message.SyncReply(0, 6, BitSet.valueOf(new long[] {-1})),
-                        new Message.Busy(),
+                        new Message.Announcement(),
                         new Message.MetadataRequest(List.of(SELF, OTHER)),
                         new Message.Replaced(0, PEER.generation()),
                         new Message.ViewRequest(),

@@ -244,8 +244,8 @@ final class Transcript implements TraceListener {
         if (message instanceof Message.SyncRequest) {
             return "sync request";
         }
-        if (message instanceof Message.SyncReply reply) {
-            return "sync reply with " + reply.buckets().cardinality() + " buckets";
+        if (message instanceof Message.SyncReply) {
+            return "sync reply";
         }
         String camel = message.getClass().getSimpleName();
         return lower(camel.replaceAll("(?<=[a-z])(?=[A-Z])", "-"));

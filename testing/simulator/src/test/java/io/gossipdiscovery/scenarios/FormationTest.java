@@ -30,6 +30,30 @@ class FormationTest {
         form(200, seed, Duration.ofSeconds(6));
     }
 
+    /** The rumors about one member have about 100 bytes. Gossip would send each a dozen times. */
+    @RandomSeeds(2)
+    void nodesThatStartTogetherReceiveEachMemberOnlyAFewTimes(long seed) {
+        int nodes = 200;
+        SimCluster cluster =
+                SimCluster.of(nodes).seed(seed).scenario("many start").seeds(0).build();
+        for (int node : range(0, nodes)) {
+            cluster.in(Duration.ofMillis(5L * node), () -> cluster.start(node));
+        }
+        cluster.runFor(Duration.ofSeconds(1));
+        cluster.runUntil(cluster::converged, Duration.ofSeconds(4));
+        assertThat(Scenario.traffic(cluster).bytes() / nodes / nodes).isLessThan(250);
+    }
+
+    @RandomSeeds(5)
+    void aCrashIsNoticedRightAfterManyNodesHaveStarted(long seed) {
+        SimCluster cluster = SimCluster.of(50).seed(seed).scenario("early crash").seeds(0).build();
+        cluster.startAll();
+        cluster.runUntil(cluster::converged, Duration.ofSeconds(3));
+        cluster.crash(7);
+        cluster.runUntil(cluster::converged, Scenario.detectionBound(GossipConfig.lan(), 50));
+        Scenario.assertNoOtherDetected(cluster, 7);
+    }
+
     private static void form(int nodes, long seed, Duration limit) {
         SimCluster cluster =
                 SimCluster.of(nodes).seed(seed).scenario("formation").seeds(0, 1, 2).build();

@@ -4,6 +4,8 @@ import static io.gossipdiscovery.scenarios.Scenario.range;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.config.ProbeConfig;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.network.Traffic;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
@@ -26,9 +28,21 @@ class SyncTest {
     @RandomSeeds(2)
     void aSyncCostsOnlyWhatDiffers(long seed) {
         int nodes = 300;
-        SimCluster cluster = Scenario.formed(nodes, seed, "one difference");
+        // With slow probes, nobody suspects the deaf node. Its refutation would count as traffic.
+        ProbeConfig slow =
+                new ProbeConfig(Duration.ofSeconds(3), Duration.ofSeconds(1), 3, 3, 8, 3);
+        SimCluster cluster =
+                Scenario.formed(
+                        SimCluster.of(nodes)
+                                .seed(seed)
+                                .scenario("one difference")
+                                .seeds(0, 1, 2)
+                                .config(GossipConfig.lan().probe(slow)));
+        cluster.runFor(Duration.ofSeconds(10)); // until the new nodes stop pinging their seed
+
         missAnUpdate(cluster, 7, 3);
         List<Traffic> before = traffic(cluster);
+        cluster.checkNow(7, 0);
         cluster.runUntil(cluster::converged, Duration.ofSeconds(3));
         List<Traffic> after = traffic(cluster);
         for (int i = 0; i < nodes; i++) {

@@ -1,0 +1,53 @@
+package io.gossipdiscovery.swim.sync;
+
+import io.gossipdiscovery.swim.membership.MemberList;
+import io.gossipdiscovery.swim.membership.MemberState;
+import io.gossipdiscovery.swim.message.Message;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A {@link ViewDigest bucket} in which the sender of a sync request has another view.
+ *
+ * @param members the members to send
+ * @param isWholeBucket false if the sender has all other members of the bucket, and lacks exactly
+ *     these
+ */
+record Difference(int bucket, List<MemberState> members, boolean isWholeBucket) {
+
+    /** Compares the hashes in a request with the members of this node. */
+    static List<Difference> find(MemberList members, Message.SyncRequest request) {
+        List<List<MemberState>> buckets = new ArrayList<>();
+        request.bucketHashes().forEach(hash -> buckets.add(new ArrayList<>()));
+        for (MemberState member : members.all()) {
+            buckets.get(ViewDigest.bucket(member.address(), request.bucketBits())).add(member);
+        }
+        List<Difference> differences = new ArrayList<>();
+        for (int i = 0; i < buckets.size(); i++) {
+            List<MemberState> own = buckets.get(i);
+            int known = countKnown(own, request.bucketHashes().get(i), request.salt());
+            if (known < own.size()) {
+                differences.add(
+                        new Difference(i, own.subList(Math.max(0, known), own.size()), known < 0));
+            }
+        }
+        return differences;
+    }
+
+    /**
+     * Returns how many of the first members give the other node's hash, or -1 if no number does.
+     * Members are in the order of their arrival, and a node usually lacks only the latest ones.
+     */
+    private static int countKnown(List<MemberState> members, short otherHash, long salt) {
+        int known = ViewDigest.hash(0, salt) == otherHash ? 0 : -1;
+        long sum = 0;
+        for (int i = 0; i < members.size(); i++) {
+            sum += members.get(i).hash();
+            if (ViewDigest.hash(sum, salt) == otherHash) {
+                known = i + 1; // the last match counts, as dead members do not change the sum
+            }
+        }
+        return known;
+    }
+}
