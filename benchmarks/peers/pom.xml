@@ -17,6 +17,7 @@
     <description>The benchmark application with other discovery clients, and their servers. Only the profile "bench" builds them.</description>
 
     <modules>
+        <module>consul</module>
         <module>eureka</module>
         <module>eureka-server</module>
         <module>zookeeper</module>

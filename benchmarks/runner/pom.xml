@@ -79,6 +79,18 @@
             <dependencies>
                 <dependency>
                     <groupId>io.gossipdiscovery</groupId>
+                    <artifactId>benchmark-consul</artifactId>
+                    <version>${project.version}</version>
+                    <scope>runtime</scope>
+                    <exclusions>
+                        <exclusion>
+                            <groupId>*</groupId>
+                            <artifactId>*</artifactId>
+                        </exclusion>
+                    </exclusions>
+                </dependency>
+                <dependency>
+                    <groupId>io.gossipdiscovery</groupId>
                     <artifactId>benchmark-eureka</artifactId>
                     <version>${project.version}</version>
                     <scope>runtime</scope>

@@ -8,6 +8,7 @@ import io.gossipdiscovery.bench.cluster.ClusterStart;
 import io.gossipdiscovery.bench.cluster.FrozenNode;
 import io.gossipdiscovery.bench.cluster.IdleTraffic;
 import io.gossipdiscovery.bench.cluster.KilledNode;
+import io.gossipdiscovery.bench.cluster.LargeCluster;
 import io.gossipdiscovery.bench.cluster.LeavingNode;
 import io.gossipdiscovery.bench.cluster.MetadataChange;
 import io.gossipdiscovery.bench.cluster.PacketLoss;
@@ -22,8 +23,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -54,33 +57,46 @@ public final class Benchmarks {
                 List.of(new PacketLoss(32, 20), new PacketLoss(32, 30), new PacketLoss(32, 40)));
         all.put("partition", List.of(new Partition(32)));
         all.put("idle", List.of(new IdleTraffic(10), new IdleTraffic(32), new IdleTraffic(100)));
+        all.put("1000-nodes", List.of(new LargeCluster(1_000)));
+        all.put("2500-nodes", List.of(new LargeCluster(2_500)));
         all.put("calls", List.of(new FailedCalls(Discovery.GOSSIP, false, 10, SHORT)));
         all.put("calls-retry", List.of(new FailedCalls(Discovery.GOSSIP, true, 10, SHORT)));
         all.put("restart", List.of(new RollingRestart(Discovery.GOSSIP, false, 10)));
         all.put("restart-retry", List.of(new RollingRestart(Discovery.GOSSIP, true, 10)));
-        all.put("compare", comparison());
+        for (Discovery discovery : Discovery.values()) {
+            all.put("compare-" + discovery.name().toLowerCase(Locale.ROOT), comparison(discovery));
+        }
         all.put("cost", List.of(new StarterCost()));
         all.put("micro", List.of(new MicroBenchmarks()));
         return all;
     }
 
-    private static List<Benchmark> comparison() {
-        List<Benchmark> benchmarks = new ArrayList<>();
-        for (Discovery discovery : Discovery.values()) {
-            benchmarks.add(new FailedCalls(discovery, false, 1, LONG));
-            benchmarks.add(new RollingRestart(discovery, false, 2));
+    private static List<Benchmark> comparison(Discovery discovery) {
+        if (!discovery.isInstalled()) {
+            return List.of(
+                    () ->
+                            List.of(
+                                    Row.of(
+                                            discovery.name(),
+                                            "skipped: its program is not on the PATH")));
         }
-        return benchmarks;
+        return List.of(
+                new FailedCalls(discovery, false, 1, LONG),
+                new RollingRestart(discovery, false, 2));
     }
 
     /** The argument is "all", or names separated by commas. */
     public static void main(String[] args) throws Exception {
         Map<String, List<Benchmark>> benchmarks = byName();
-        Set<String> names =
-                args[0].equals("all") ? benchmarks.keySet() : Set.of(args[0].split(","));
-        if (!benchmarks.keySet().containsAll(names)) {
-            throw new IllegalArgumentException(
-                    "-Dbench=" + args[0] + ": the names are " + benchmarks.keySet());
+        Set<String> names = new HashSet<>();
+        for (String name : args[0].split(",")) {
+            List<String> matching =
+                    benchmarks.keySet().stream().filter(known -> matches(name, known)).toList();
+            if (matching.isEmpty()) {
+                throw new IllegalArgumentException(
+                        "-Dbench=" + name + ": the names are " + benchmarks.keySet());
+            }
+            names.addAll(matching);
         }
         benchmarks.keySet().retainAll(names);
         System.out.println(conditions());
@@ -95,6 +111,12 @@ public final class Benchmarks {
         System.out.println("\n" + conditions());
         System.out.println("\n| what | measured |\n|---|---|");
         rows.forEach(System.out::println);
+    }
+
+    private static boolean matches(String name, String known) {
+        return name.equals("all")
+                || name.equals(known)
+                || name.equals("compare") && known.startsWith(name);
     }
 
     /** Other programs on the machine influence the results. */

@@ -115,7 +115,10 @@ public final class LibraryBenchmarks {
                     directory,
                     "libraries",
                     2,
-                    Stream.of(Quantity.values()).map(q -> new Row(q, NODES_IN_CHARTS)).toList());
+                    Stream.of(Quantity.values())
+                            .filter(q -> q != Quantity.START_CPU) // means little for so few nodes
+                            .map(q -> new Row(q, NODES_IN_CHARTS))
+                            .toList());
         }
     }
 }

@@ -33,7 +33,12 @@ record AppProcess(ChildProcess process, AppReport report) implements AutoCloseab
 
     static Path jar(String name) {
         Path benchmarks = Path.of(System.getProperty("bench.directory"));
-        return Stream.of("app", "peers/eureka", "peers/eureka-server", "peers/zookeeper")
+        return Stream.of(
+                        "app",
+                        "peers/consul",
+                        "peers/eureka",
+                        "peers/eureka-server",
+                        "peers/zookeeper")
                 .map(module -> benchmarks.resolve(module + "/target/" + name + "-app.jar"))
                 .filter(Files::exists)
                 .findFirst()

@@ -28,7 +28,7 @@ final class CallTest implements AutoCloseable {
     private static final double MIN_REPORTED = 0.95;
 
     private final Discovery discovery;
-    private final Optional<AppProcess> server;
+    private final Optional<Discovery.Server> server;
     private final List<String> properties;
     private final int callsPerSecond;
     private final AppProcess caller;
@@ -43,7 +43,7 @@ final class CallTest implements AutoCloseable {
         this.discovery = discovery;
         this.callsPerSecond = callsPerSecond;
         server = discovery.startServer();
-        properties = discovery.clientProperties(server.map(AppProcess::port).orElse(""));
+        properties = discovery.clientProperties(server.map(Discovery.Server::port).orElse(""));
         for (int i = 0; i < providerCount; i++) {
             providers.add(start(SERVICE));
         }
@@ -145,6 +145,6 @@ final class CallTest implements AutoCloseable {
     public void close() {
         providers.forEach(AppProcess::close);
         caller.close();
-        server.ifPresent(app -> app.process().end());
+        server.ifPresent(running -> running.stop().run());
     }
 }

@@ -9,22 +9,37 @@ import java.util.UUID;
 public enum Discovery {
     GOSSIP,
     EUREKA,
-    ZOOKEEPER;
+    ZOOKEEPER,
+    CONSUL;
+
+    /** A running registry. */
+    record Server(String port, Runnable stop) {
+        static Server start(String jar, List<String> properties) {
+            AppProcess app = AppProcess.start(jar, properties);
+            return new Server(app.port(), app.process()::end);
+        }
+    }
+
+    /** Whether this machine has the server. Maven builds all except that of Consul. */
+    public boolean isInstalled() {
+        return this != CONSUL || ConsulAgent.isInstalled();
+    }
 
     /** Starts the server that the clients need, if any. */
-    Optional<AppProcess> startServer() {
+    Optional<Server> startServer() {
         return switch (this) {
             case GOSSIP -> Optional.empty();
             case EUREKA ->
                     Optional.of(
-                            AppProcess.start(
+                            Server.start(
                                     "eureka-server",
                                     List.of(
                                             "eureka.client.register-with-eureka=false",
                                             "eureka.client.fetch-registry=false",
                                             // The default peer is at localhost: the server itself.
                                             "eureka.instance.hostname=localhost")));
-            case ZOOKEEPER -> Optional.of(AppProcess.start("zookeeper-server", List.of()));
+            case ZOOKEEPER -> Optional.of(Server.start("zookeeper-server", List.of()));
+            case CONSUL -> Optional.of(ConsulAgent.start());
         };
     }
 
@@ -41,6 +56,13 @@ public enum Discovery {
                             "eureka.instance.instance-id=${spring.application.name}:${random.uuid}");
             case ZOOKEEPER ->
                     List.of("spring.cloud.zookeeper.connect-string=127.0.0.1:" + serverPort);
+            case CONSUL ->
+                    List.of(
+                            "spring.cloud.consul.port=" + serverPort,
+                            "spring.cloud.consul.discovery.hostname=127.0.0.1",
+                            "spring.cloud.consul.discovery.instance-id=app-${random.uuid}",
+                            // Otherwise, callers also get instances whose health check fails.
+                            "spring.cloud.consul.discovery.query-passing=true");
         };
     }
 

@@ -12,65 +12,62 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.ToDoubleFunction;
 
 /** Compares an application that has the starter with applications that do not. */
 public record StarterCost() implements Benchmark {
-    private static final Duration SETTLE_TIME = Duration.ofSeconds(5);
+    private static final Duration SETTLE_TIME = Duration.ofSeconds(1);
 
-    /** Medians of several starts. */
+    /** The result of one start. */
     private record Cost(double megabytes, double cpuSeconds, double heapMegabytes) {}
+
+    /** One start of each jar. */
+    private record Round(Cost gossip, Cost actuator, Cost plain) {}
 
     @Override
     public List<Row> run() throws Exception {
-        Cost gossip = measure("gossip");
-        Cost actuator = measure("actuator");
-        Cost plain = measure("plain");
+        // The jars take turns, because the speed of a shared machine changes from minute to minute.
+        List<Round> rounds = new ArrayList<>();
+        for (int i = 0; i < Benchmark.repeats(15); i++) {
+            rounds.add(new Round(measure("gossip"), measure("actuator"), measure("plain")));
+        }
         return List.of(
-                row("MB jar", gossip.megabytes, actuator.megabytes, plain.megabytes),
-                row(
-                        "s CPU time to the first response",
-                        gossip.cpuSeconds,
-                        actuator.cpuSeconds,
-                        plain.cpuSeconds),
-                row(
-                        "MB heap after garbage collection",
-                        gossip.heapMegabytes,
-                        actuator.heapMegabytes,
-                        plain.heapMegabytes));
+                row("MB jar", rounds, Cost::megabytes),
+                row("s CPU time to the first response", rounds, Cost::cpuSeconds),
+                row("MB heap after garbage collection", rounds, Cost::heapMegabytes));
     }
 
-    private static Row row(String what, double gossip, double actuator, double plain) {
+    private static Row row(String what, List<Round> rounds, ToDoubleFunction<Cost> value) {
         return Row.of(
                 what,
-                "%.2f; without the starter %+.2f, also without Actuator %+.2f",
-                gossip,
-                actuator - gossip,
-                plain - gossip);
+                "%s; the starter adds %s, together with Actuator %s",
+                median(rounds, it -> value.applyAsDouble(it.gossip)),
+                median(
+                        rounds,
+                        it -> value.applyAsDouble(it.gossip) - value.applyAsDouble(it.actuator)),
+                median(
+                        rounds,
+                        it -> value.applyAsDouble(it.gossip) - value.applyAsDouble(it.plain)));
     }
 
     private static Cost measure(String jar) throws IOException, InterruptedException {
-        List<Double> cpuSeconds = new ArrayList<>();
-        List<Double> heapMegabytes = new ArrayList<>();
-        for (int i = 0; i < Benchmark.repeats(5); i++) {
-            List<String> properties =
-                    List.of(
-                            "spring.application.name=provider",
-                            "gossip.discovery.cluster=bench-" + UUID.randomUUID());
-            try (AppProcess app = AppProcess.start(jar, properties)) {
-                get("http://127.0.0.1:" + app.port() + "/port");
-                cpuSeconds.add(app.process().cpuTime().toMillis() / 1e3);
-                RealCluster.pause(SETTLE_TIME);
-                app.process().send("");
-                RealCluster.await(
-                        "the heap is measured", () -> app.report().heapBytes() > 0, () -> "");
-                heapMegabytes.add(app.report().heapBytes() / 1e6);
-            }
+        List<String> properties =
+                List.of(
+                        "spring.application.name=provider",
+                        "gossip.discovery.cluster=bench-" + UUID.randomUUID());
+        try (AppProcess app = AppProcess.start(jar, properties)) {
+            get("http://127.0.0.1:" + app.port() + "/port");
+            double cpuSeconds = app.process().cpuTime().toMillis() / 1e3;
+            RealCluster.pause(SETTLE_TIME);
+            app.process().send("");
+            RealCluster.await("the heap is measured", () -> app.report().heapBytes() > 0, () -> "");
+            return new Cost(
+                    Files.size(AppProcess.jar(jar)) / 1e6,
+                    cpuSeconds,
+                    app.report().heapBytes() / 1e6);
         }
-        double megabytes = Files.size(AppProcess.jar(jar)) / 1e6;
-        return new Cost(megabytes, median(cpuSeconds), median(heapMegabytes));
     }
 
     private static void get(String url) throws IOException, InterruptedException {
@@ -81,8 +78,11 @@ public record StarterCost() implements Benchmark {
         }
     }
 
-    private static double median(List<Double> values) {
-        Collections.sort(values);
-        return values.get(values.size() / 2);
+    /** Returns the median, and the range of the middle half. */
+    private static String median(List<Round> rounds, ToDoubleFunction<Round> value) {
+        double[] sorted = rounds.stream().mapToDouble(value).sorted().toArray();
+        int count = sorted.length;
+        return "%.2f (%.2f to %.2f)"
+                .formatted(sorted[count / 2], sorted[count / 4], sorted[count * 3 / 4]);
     }
 }

@@ -45,7 +45,7 @@ final class IdleCost implements Measurement {
     }
 
     /** Returns the CPU time of this process and its children. */
-    private static Duration cpuTime() {
+    static Duration cpuTime() {
         ProcessHandle self = ProcessHandle.current();
         return Stream.concat(Stream.of(self), self.descendants())
                 .flatMap(process -> process.info().totalCpuDuration().stream())

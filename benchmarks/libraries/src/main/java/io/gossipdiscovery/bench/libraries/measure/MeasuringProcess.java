@@ -21,7 +21,7 @@ public final class MeasuringProcess {
     private static final int REPEATS = Integer.getInteger("bench.repeat", 5);
 
     /** After this time, a measurement is not repeated again. */
-    private static final Duration REPEAT_LIMIT = Duration.ofSeconds(15);
+    private static final Duration REPEAT_LIMIT = Duration.ofSeconds(3L * REPEATS);
 
     private final Library library;
     private final int nodes;
@@ -47,7 +47,7 @@ public final class MeasuringProcess {
 
     private void run(List<String> names) throws Exception {
         if (names.contains("start")) {
-            repeat(() -> Map.of(Quantity.START, ClusterStart.seconds(library, nodes)));
+            repeat(() -> ClusterStart.measure(library, nodes));
         }
         if (names.equals(List.of("start"))) {
             return;

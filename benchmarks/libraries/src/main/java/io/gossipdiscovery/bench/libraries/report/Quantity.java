@@ -7,6 +7,7 @@ public enum Quantity {
     CHANGE("Value changes: seconds until the last of %d nodes has it"),
     EVENT("Event: seconds until the last of %d nodes has it"),
     START("%d nodes start at once: seconds until all know all"),
+    START_CPU("%d nodes start at once: microseconds of CPU to learn one member"),
     IDLE_BYTES("Idle node of %d: bytes sent in a second"),
     IDLE_CPU("Idle node of %d: milliseconds of CPU in a second");
 

@@ -1,0 +1,127 @@
+package io.gossipdiscovery.bench.cluster;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.network.RealCluster;
+import io.gossipdiscovery.swim.runtime.SwimListener;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A process with many nodes of a {@link LargeCluster}. Reads one command per line, and answers each
+ * with a number. Ends at the end of its input.
+ *
+ * <pre>
+ * start FIRST COUNT L starts nodes one after the other, each with one instance and L lifelines
+ * register ID         registers another instance on the last node; answers when it began
+ * await INSTANCES     waits until each node would call exactly so many; answers since when
+ * catalog             answers the number of instances in the smallest catalog
+ * counter NAME        answers the sum of a counter over all nodes
+ * heap                answers the bytes in use after a garbage collection
+ * </pre>
+ */
+final class ManyNodes {
+    private static final String KEY = "AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=";
+    private static final String SERVICE = "app";
+    private static final String HOST = "127.0.0.1";
+    private static final int SEED_PORT = 10_000;
+
+    /**
+     * Pause between two starts. Without it, the nodes leave no CPU for the compiler of a new JVM.
+     */
+    private static final Duration START_PAUSE = Duration.ofMillis(10);
+
+    private final List<GossipDiscovery> nodes = new ArrayList<>();
+    private final List<InstanceCount> counts = new ArrayList<>();
+
+    public static void main(String[] args) throws IOException {
+        ManyNodes process = new ManyNodes();
+        BufferedReader in =
+                new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+        in.lines().forEach(line -> System.out.println(process.run(line.split(" "))));
+    }
+
+    private long run(String[] command) {
+        return switch (command[0]) {
+            case "start" ->
+                    start(
+                            Integer.parseInt(command[1]),
+                            Integer.parseInt(command[2]),
+                            Integer.parseInt(command[3]));
+            case "register" -> register(command[1]);
+            case "await" -> await(Integer.parseInt(command[1]));
+            case "catalog" ->
+                    nodes.stream()
+                            .mapToInt(node -> node.catalog().routable(SERVICE).size())
+                            .min()
+                            .orElseThrow();
+            case "counter" ->
+                    nodes.stream()
+                            .mapToLong(node -> node.counters().getOrDefault(command[1], 0L))
+                            .sum();
+            case "heap" -> usedHeap();
+            default -> throw new IllegalArgumentException(command[0]);
+        };
+    }
+
+    private long start(int first, int count, int lifelines) {
+        GossipConfig config = GossipConfig.lan().key(KEY).seeds(HOST + ":" + SEED_PORT);
+        config = config.probe(config.probe().withLifelines(lifelines));
+        for (int number = first; number < first + count; number++) {
+            InstanceCount instances = new InstanceCount();
+            counts.add(instances);
+            nodes.add(GossipDiscovery.start(config.bind(HOST, SEED_PORT + number), instances));
+            register("app-" + number);
+            RealCluster.pause(START_PAUSE);
+        }
+        return nodes.size();
+    }
+
+    private long register(String id) {
+        long startNanos = System.nanoTime();
+        nodes.get(nodes.size() - 1).register(Instance.of(SERVICE, id, HOST, 8080));
+        return startNanos;
+    }
+
+    private long await(int instances) {
+        RealCluster.await(
+                "all nodes know " + instances + " instances",
+                () -> counts.stream().allMatch(count -> count.value == instances),
+                () -> counts.stream().mapToInt(count -> count.value).summaryStatistics());
+        return counts.stream().mapToLong(count -> count.changedNanos).max().orElseThrow();
+    }
+
+    private static long usedHeap() {
+        System.gc();
+        return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+    }
+
+    /** Counts the instances that one node would call. Polling all catalogs would take too long. */
+    private static final class InstanceCount implements SwimListener {
+        private volatile int value;
+        private volatile long changedNanos;
+
+        @Override
+        public void memberChanged(@Nullable Member before, @Nullable Member after) {
+            int added = callable(after) - callable(before);
+            if (added != 0) {
+                changedNanos = System.nanoTime();
+                value += added;
+            }
+        }
+
+        private static int callable(@Nullable Member member) {
+            return member == null || member.isAvoided() ? 0 : member.instances().size();
+        }
+    }
+}
