@@ -73,7 +73,7 @@ public final class GossipDiscovery implements AutoCloseable {
         return start(config, seeds, Network.SOCKETS, listeners);
     }
 
-    /** Starts a node on another network, such as one in memory. */
+    /** Starts a node on the given network, such as an in-memory network for tests. */
     public static GossipDiscovery start(
             GossipConfig config, SeedSource seeds, Network network, SwimListener... listeners) {
         Seeds all = seeds instanceof Seeds several ? several : new Seeds(List.of(seeds));
@@ -105,9 +105,8 @@ public final class GossipDiscovery implements AutoCloseable {
     }
 
     /**
-     * Passes the catalog or the members to the watcher now, and the latest ones after each change.
-     * Calls do not overlap, and a slow watcher skips changes. If the watcher throws, the exception
-     * is logged.
+     * Calls the watcher with the current snapshot, and again after each change. Calls do not
+     * overlap, and a slow watcher skips snapshots. If the watcher throws, the exception is logged.
      *
      * @param snapshot {@link #catalog} or {@link #members} of this node
      * @param executor runs the watcher; must not run it on the thread that submits it
@@ -118,9 +117,8 @@ public final class GossipDiscovery implements AutoCloseable {
     }
 
     /**
-     * Announces an instance, or replaces the one with the same service and id. Changes in quick
-     * succession may reach other nodes as one. An instance that starts to drain is announced at
-     * once.
+     * Announces an instance, or replaces the one with the same service and id. Rapid changes may be
+     * batched, but a change to {@code DRAINING} is announced immediately.
      *
      * @throws IllegalArgumentException if the instances of this node exceed {@code Limits}
      * @throws IllegalStateException if this node has left or is closed
@@ -181,14 +179,13 @@ public final class GossipDiscovery implements AutoCloseable {
         return node.awaitVisible(1, timeout);
     }
 
-    /** Returns what sends events and questions to the other applications of the cluster. */
+    /** Returns the API for sending events and questions to the applications in the cluster. */
     public Messaging messaging() {
         return node.messaging();
     }
 
     /**
-     * Asks all members for their versions and settings, and finds out who differs. Useful if one
-     * node behaves differently.
+     * Collects the versions and settings of all live members and reports the differences.
      *
      * @param timeout maximum time to wait for members that do not answer
      * @throws IllegalStateException if this node has left or is closed
@@ -198,7 +195,7 @@ public final class GossipDiscovery implements AutoCloseable {
     }
 
     /**
-     * Adds a fact that {@link #compareSettings} compares, such as the version of a library.
+     * Adds a custom value, such as a library version, for {@link #compareSettings} to compare.
      *
      * @param name without spaces
      */
@@ -214,7 +211,7 @@ public final class GossipDiscovery implements AutoCloseable {
         node.reportUnreachable(owner, instance.host(), instance.port());
     }
 
-    /** Returns own instances to which other nodes could not connect in the last ten minutes. */
+    /** Returns local instances that other nodes reported unreachable in the last ten minutes. */
     public List<Instance> unreachableInstances() {
         return node.unreachableInstances();
     }
@@ -236,7 +233,7 @@ public final class GossipDiscovery implements AutoCloseable {
         return node.leave(grace);
     }
 
-    /** Returns which keys this node uses, and which members lack the last one. */
+    /** Returns this node's key marks and the members that lag behind in a key rotation. */
     public EncryptionStatus encryption() {
         return node.encryption();
     }
@@ -246,30 +243,30 @@ public final class GossipDiscovery implements AutoCloseable {
         return node.history().explain(address);
     }
 
-    /** Returns what happened in the last hour, the oldest first. At most 500 events. */
+    /** Returns up to 500 cluster events of the last hour, oldest first. */
     public List<ClusterEvent> events() {
         return node.history().events();
     }
 
-    /** Adds an event that this application has observed. */
+    /** Adds an event observed by the application to this node's {@link #events event log}. */
     public void addEvent(ClusterEvent event) {
         node.history().add(event);
     }
 
-    /** Returns how well this node worked in the last hour, and how well it reached the others. */
+    /** Returns this node's health, probe and traffic statistics for the last hour. */
     public NodeActivity activity() {
         return node.history().activity();
     }
 
     /**
-     * Returns a number that grows if {@link #members}, {@link #catalog}, {@link #events}, or the
-     * status or agreement in an {@link #explain explanation} changes.
+     * Returns a counter that increases when {@link #members}, {@link #catalog} or {@link #events}
+     * change, or when the status or agreement in an {@link Explanation} changes.
      */
     public long changes() {
         return node.view().changes() + node.history().changes();
     }
 
-    /** Returns each seed, and why it led to no other node. Useful while this node has no peers. */
+    /** Lists each seed and why joining through it failed. Useful while this node has no peers. */
     public List<String> explainSeeds() {
         return node.explainSeeds();
     }

@@ -73,7 +73,7 @@ public final class NodeReader {
         cipher = new PacketCipher(cluster, new KeySource(config).read(), random);
     }
 
-    /** The node does not accept packets with the keys of this reader. */
+    /** Thrown if the node cannot decrypt the request because its key or cluster name differs. */
     public static final class WrongKeyException extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -110,7 +110,7 @@ public final class NodeReader {
         return members(rumors);
     }
 
-    /** Returns what a node remembers about its contact with the others, without their history. */
+    /** Returns a node's report on its traffic with each member, without member histories. */
     public List<MemberReport> reports(Address node) throws IOException {
         return reports(node, null);
     }
@@ -133,7 +133,7 @@ public final class NodeReader {
         try (Socket socket = new Socket()) {
             socket.setSoTimeout(TIMEOUT_MILLIS);
             socket.connect(new InetSocketAddress(node.inet(), node.port()), TIMEOUT_MILLIS);
-            // The answer must name this random generation, so it cannot be an old one.
+            // The answer must echo this random generation, which prevents replay attacks.
             long generation = random.nextLong(1, NodeId.MAX_GENERATION);
             send(socket, generation, request);
             DataInputStream in = new DataInputStream(socket.getInputStream());

@@ -20,9 +20,9 @@ import java.util.function.Predicate;
  */
 public final class Catalog {
     /**
-     * Groups of instances that callers can use, best first: up on a node that is alive, up, and
-     * draining. Callers should use the first group that is not empty. A draining instance still
-     * answers calls, which helps if its replacement is not up yet.
+     * Instance filters in order of preference: (1) UP on an ALIVE node, (2) UP on any live node,
+     * (3) DRAINING. Callers should use the first filter that matches any instance. Draining
+     * instances are the fallback because they still answer calls.
      */
     public static final List<Predicate<CatalogEntry>> PREFERENCE =
             List.of(CatalogEntry::isTrusted, CatalogEntry::isUp, CatalogEntry::isDraining);
@@ -55,14 +55,14 @@ public final class Catalog {
     }
 
     /**
-     * Returns the instances that callers should use: the best group of {@link #PREFERENCE}. Ignores
-     * case.
+     * Returns the instances to call, selected by the first {@link #PREFERENCE} filter that matches
+     * any. The service name is case-insensitive.
      */
     public List<CatalogEntry> routable(String service) {
         return service(service).routable();
     }
 
-    /** Returns the catalog of some members, or this one if it has the same contents. */
+    /** Builds the next catalog from the members. Returns {@code this} if nothing changed. */
     public Catalog next(List<Member> members) {
         Map<String, List<CatalogEntry>> entries = new HashMap<>();
         members.stream()

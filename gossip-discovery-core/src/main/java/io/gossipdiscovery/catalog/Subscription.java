@@ -1,8 +1,8 @@
 package io.gossipdiscovery.catalog;
 
-/** A watcher that was added to a node. Thread-safe. */
+/** Handle for removing a registered watcher, subscriber or handler. Thread-safe. */
 public interface Subscription extends AutoCloseable {
-    /** Removes the watcher. Does not wait for a call that is running. */
+    /** Unregisters the callback. Does not wait for a running call to finish. */
     @Override
     void close();
 }

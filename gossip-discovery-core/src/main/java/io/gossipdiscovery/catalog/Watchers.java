@@ -64,7 +64,7 @@ public final class Watchers {
         private final Consumer<? super T> watcher;
         private final Executor executor;
 
-        /** Whether a call waits on the executor. */
+        /** Whether a call to the watcher is already queued on the executor. */
         private final AtomicBoolean isWaiting = new AtomicBoolean();
 
         private volatile boolean isClosed;
@@ -87,7 +87,7 @@ public final class Watchers {
             }
         }
 
-        /** Passes on the latest snapshot. Synchronized, so that calls do not overlap. */
+        /** Calls the watcher with the latest snapshot. Synchronized so calls do not overlap. */
         @Override
         public synchronized void run() {
             isWaiting.set(false);

@@ -9,13 +9,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Versions and settings of all members of a cluster. If one node behaves differently, the
- * differences may say why. Members are named by their address.
+ * Result of comparing the versions and settings of all members. Members are identified by address.
  *
  * @param members members that answered
  * @param missing live members that did not answer
  * @param common the most frequent value of each setting, by name
- * @param differences who has another value
+ * @param differences values that differ from the most frequent one, and the members that use them
  */
 public record ClusterSettings(
         List<String> members,
@@ -23,14 +22,14 @@ public record ClusterSettings(
         SortedMap<String, String> common,
         List<Difference> differences) {
 
-    /** Some members have another value than most, which have the common one. */
+    /** A setting for which {@code members} use {@code value}, while most use {@code common}. */
     public record Difference(String setting, String value, String common, List<String> members) {}
 
     /**
      * Compares the settings of several members.
      *
-     * @param answers lines of each member, such as {@code probe.interval=1s}. Lines with a space
-     *     before the first {@code =} are no settings, and are ignored
+     * @param answers each member's settings as lines such as {@code probe.interval=1s}. Lines with
+     *     a space before the first {@code =} are ignored
      * @param missing live members that did not answer
      */
     public static ClusterSettings compare(Map<String, List<String>> answers, List<String> missing) {

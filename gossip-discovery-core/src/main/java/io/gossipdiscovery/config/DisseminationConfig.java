@@ -4,17 +4,15 @@ import java.time.Duration;
 import java.util.Objects;
 
 /**
- * How news spreads.
+ * Settings for spreading rumors (status and metadata updates) by gossip.
  *
- * @param fanOut number of random members that receive news in each round. Default 3
- * @param eagerDelay how long news waits before the first round, so that several fit one packet.
- *     Default 15 ms
- * @param interval time between later rounds. The rounds stop when there is no news to send. Default
- *     100 ms
- * @param extraCopies in a cluster of n nodes, each node sends a suspicion or its refutation ⌈ln n⌉
- *     + this many times, and other news ⌈ln n⌉ + twice this many times. Default 3
+ * @param fanOut number of random members that receive rumors in each round. Default 3
+ * @param eagerDelay delay before the first round, to batch rumors into one packet. Default 15 ms
+ * @param interval time between later rounds. Rounds stop when no rumors are queued. Default 100 ms
+ * @param extraCopies in a cluster of n nodes, each node sends a suspicion or refutation ⌈ln n⌉ +
+ *     extraCopies times, and other rumors ⌈ln n⌉ + 2 × extraCopies times. Default 3
  * @param packetBytes maximum size of a UDP packet. Default 1,400, which fits Ethernet and tunnels
- * @param mode whether nodes send news, ask for it, or both. Default push-pull
+ * @param mode whether nodes push rumors, pull them, or both. Default push-pull
  * @param bytesPerSecond maximum rate at which a node sends. Above it, gossip waits, but probes do
  *     not. Default 256,000
  */

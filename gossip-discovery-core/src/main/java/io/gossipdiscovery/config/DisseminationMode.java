@@ -1,15 +1,15 @@
 package io.gossipdiscovery.config;
 
-/** How news spreads. */
+/** How rumors (status and metadata updates) spread between nodes. */
 public enum DisseminationMode {
-    /** Nodes send news to random members. Fast, and silent if there is no news. */
+    /** Nodes send rumors to random members. Fast, and sends no gossip while nothing changes. */
     PUSH,
     /**
-     * Nodes ask random members for news, but only after a probe shows that two nodes know different
-     * things about the cluster. So news takes a few probe intervals. For large clusters with rare
-     * news.
+     * Nodes request rumors from random members, but only after a probe shows that their views of
+     * the cluster differ. Updates take a few probe intervals. For large clusters that rarely
+     * change.
      */
     PULL,
-    /** Each round sends news to some members and asks one of them for news. */
+    /** Each round sends rumors to some members and requests rumors from one of them. */
     PUSH_PULL
 }

@@ -10,9 +10,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The settings of a node. Immutable. Start with a preset and change what differs. Each method with
- * a parameter returns changed settings, and throws an {@link IllegalArgumentException} that names
- * the setting if a value is out of range:
+ * The settings of a node. Immutable. Start with a preset and override what differs. Each setter
+ * returns a modified copy. A value out of range causes an {@link IllegalArgumentException} that
+ * names the setting.
  *
  * <pre>{@code
  * GossipConfig config = GossipConfig.lan().cluster("shop").bind("10.0.0.7", 7946)
@@ -21,8 +21,8 @@ import java.util.TreeMap;
  *
  * @param cluster name of the cluster. Nodes of other clusters are ignored. Default {@code default}
  * @param bind where to listen, and where others find the node
- * @param seeds nodes to ask first, each as {@code host:port}, {@code srv:name} or {@code
- *     file:path}. They are looked up again and again. The node's own address may be among them
+ * @param seeds nodes to contact when joining, each as {@code host:port}, {@code srv:name} or {@code
+ *     file:path}. Resolved periodically. May include the node's own address
  * @param labels facts about the node, such as region and zone
  * @param security how packets are encrypted
  */
@@ -45,10 +45,10 @@ public record GossipConfig(
                     "cluster must be a name of 1 to " + Limits.NAME_BYTES + " bytes");
         }
         seeds = List.copyOf(seeds);
-        labels = NodeMetadata.first(labels).labels(); // checks them
+        labels = NodeMetadata.first(labels).labels(); // validates the labels
     }
 
-    /** Returns settings for one data centre. A silent host is declared dead after about 4 s. */
+    /** Returns settings for one data centre. An unresponsive host is declared dead in about 4 s. */
     public static GossipConfig lan() {
         return new GossipConfig(
                 "default",
@@ -77,7 +77,7 @@ public record GossipConfig(
                 .sync(sync(Duration.ofMillis(200), Duration.ofMillis(500), Duration.ofSeconds(1)));
     }
 
-    /** Returns settings for several sites. Most times are three times those of {@link #lan()}. */
+    /** Returns settings for multiple sites. Most durations are triple those of {@link #lan()}. */
     public static GossipConfig wan() {
         return lan().probe(
                         new ProbeConfig(Duration.ofSeconds(3), Duration.ofSeconds(1), 3, 3, 8, 3))
@@ -103,7 +103,7 @@ public record GossipConfig(
                 cluster, bind, seeds, labels, security, probe, suspicion, dissemination, sync);
     }
 
-    /** Binds an IP address and a port. Port 0 takes any free one. */
+    /** Sets the IP address and port to listen on. Port 0 selects any free port. */
     public GossipConfig bind(String address, int port) {
         return bind(new BindConfig(address, port, port, "", 0));
     }
@@ -133,7 +133,7 @@ public record GossipConfig(
         return security(new SecurityConfig(SecurityMode.AUTO, List.of(key), ""));
     }
 
-    /** Allows all addresses without encryption, for networks that are protected otherwise. */
+    /** Disables encryption, even on non-loopback addresses. Use only on trusted networks. */
     public GossipConfig withoutEncryption() {
         return security(new SecurityConfig(SecurityMode.NONE, List.of(), ""));
     }

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * Encryption of the packets between nodes.
  *
- * @param mode whether the node may use addresses that other machines can reach without a key
+ * @param mode whether a node without a key may use non-loopback addresses
  * @param keys keys of the cluster, each as 32 random bytes in base64. The node encrypts with the
  *     first one and accepts all. The word {@code plain} stands for packets that are not encrypted
  * @param keyFile file with one key per line, instead of {@code keys}. The node reads it again when
@@ -24,12 +24,12 @@ public record SecurityConfig(SecurityMode mode, List<String> keys, String keyFil
         }
     }
 
-    /** Whether there is a key, so that the node may use addresses that other machines can reach. */
+    /** Returns whether a key or a key file is configured. */
     public boolean hasKey() {
         return !keys.isEmpty() || !keyFile.isBlank();
     }
 
-    /** Does not contain the keys. */
+    /** Omits the secret keys, so the result is safe to log. */
     @Override
     public String toString() {
         return "SecurityConfig[mode=" + mode + ", hasKey=" + hasKey() + "]";

@@ -4,6 +4,6 @@ package io.gossipdiscovery.config;
 public enum SecurityMode {
     /** Without a key, the node starts only on loopback addresses. */
     AUTO,
-    /** All addresses are allowed. Everybody who reaches the port can change what callers see. */
+    /** No encryption, on any address. Anyone who can reach the port can alter the catalog. */
     NONE
 }

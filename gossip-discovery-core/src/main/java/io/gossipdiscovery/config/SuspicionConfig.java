@@ -3,7 +3,7 @@ package io.gossipdiscovery.config;
 import java.time.Duration;
 
 /**
- * How long a suspect may refute before it is declared dead (Lifeguard IV-B).
+ * How long a suspected member has to refute before it is declared dead (Lifeguard IV-B).
  *
  * @param minimum timeout after enough other nodes have confirmed the suspicion. Long enough for a
  *     rumor to reach the suspect and return, and for an ordinary JVM pause. Default 2 s
@@ -14,9 +14,9 @@ import java.time.Duration;
  *     avoid it at once, but it may only be paused. Default 30 s
  * @param isolationTimeout maximum time for which a node that gets no replies at all declares nobody
  *     dead. Default 5 min
- * @param flapLimit number of returns within about a minute after which callers avoid a member. A
- *     return is a restart without leaving, or a reply after the member was declared dead. 0 turns
- *     this off. Default 3
+ * @param flapLimit number of flaps within about a minute after which callers avoid a member. A flap
+ *     is a restart without leaving, or a reply after being declared dead. 0 turns this off. Default
+ *     3
  */
 public record SuspicionConfig(
         Duration minimum,

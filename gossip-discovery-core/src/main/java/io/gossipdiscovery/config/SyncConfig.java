@@ -3,11 +3,11 @@ package io.gossipdiscovery.config;
 import java.time.Duration;
 
 /**
- * How nodes find the cluster and make their views equal. The view of a node is all that it knows
+ * Settings for joining the cluster and synchronizing views. A node's view is everything it knows
  * about the members.
  *
- * @param quiet time without news after which a node syncs with a node that has a different view.
- *     Longer than news needs to spread. Default 300 ms
+ * @param quiet time without new rumors before a node syncs with a peer whose view differs. Should
+ *     exceed the time a rumor needs to spread. Default 300 ms
  * @param interval minimum time between two syncs that a node starts. Default 1 s
  * @param joinInterval how often a node without peers asks its seeds. Default 1 s
  * @param rejoinInterval how often a node with peers tries a seed or a dead member, to heal

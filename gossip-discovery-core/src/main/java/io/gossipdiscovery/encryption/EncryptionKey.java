@@ -20,7 +20,7 @@ public final class EncryptionKey {
     /** Stands for packets that are not encrypted. Its mark is 0. */
     public static final EncryptionKey PLAIN = new EncryptionKey(0, new byte[1]);
 
-    /** How {@link #PLAIN} is written in the settings. */
+    /** The configuration value that selects {@link #PLAIN} (no encryption). */
     private static final String PLAIN_TEXT = "plain";
 
     private static final int SECRET_BYTES = 32;
@@ -33,7 +33,7 @@ public final class EncryptionKey {
         this.aes = new SecretKeySpec(aes, "AES");
     }
 
-    /** Returns a new random secret, as it is written in the settings. */
+    /** Returns a new random 32-byte secret in base64, for use as {@code security.key}. */
     public static String generate() {
         byte[] secret = new byte[SECRET_BYTES];
         new SecureRandom().nextBytes(secret);
@@ -44,8 +44,8 @@ public final class EncryptionKey {
      * Reads a key from the settings: 32 bytes in base64, or the word {@code plain}.
      *
      * @param cluster name of the cluster. Clusters with the same secret still use different keys
-     * @throws IllegalArgumentException if the text is no key. The message does not contain the
-     *     text, but a new key that can be used instead
+     * @throws IllegalArgumentException if the text is not a valid key. The message omits the text
+     *     and suggests a newly generated key
      */
     public static EncryptionKey parse(String text, String cluster) {
         if (text.equals(PLAIN_TEXT)) {

@@ -15,8 +15,8 @@ public record KeyRing(List<EncryptionKey> keys) {
     /**
      * Reads keys from the settings. Without any, packets are not encrypted.
      *
-     * @throws IllegalArgumentException if a key is invalid, or if two have the same mark: nodes
-     *     could not tell who has the new one
+     * @throws IllegalArgumentException if a key is invalid, or if two keys have the same mark
+     *     (one-byte id), which would make a key rotation impossible to track
      */
     public static KeyRing parse(List<String> texts, String cluster) {
         List<EncryptionKey> keys =
@@ -41,8 +41,8 @@ public record KeyRing(List<EncryptionKey> keys) {
     }
 
     /**
-     * The last key. Each step of a key change replaces it, so it shows which step a node has
-     * reached.
+     * Returns the last key in the list. It changes with each step of a key rotation, so it shows
+     * this node's progress.
      */
     EncryptionKey last() {
         return keys.get(keys.size() - 1);

@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 public final class KeySource {
     private static final Logger log = LoggerFactory.getLogger(KeySource.class);
 
-    /** How often the node looks whether the file has changed. */
+    /** Interval for polling the key file for changes. */
     private static final long INTERVAL_SECONDS = 1;
 
     private final SecurityConfig config;
@@ -51,7 +51,7 @@ public final class KeySource {
     }
 
     /**
-     * Passes new keys to a cipher whenever the file changes. Keeps the old ones if it is invalid.
+     * Reloads the cipher's keys when the key file changes. An invalid file is logged and ignored.
      */
     public void watch(ScheduledExecutorService executor, PacketCipher cipher) {
         if (!config.keyFile().isBlank()) {

@@ -11,24 +11,24 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
- * Warns that this node and another one cannot read each other's packets, and which setting to
- * change. Any program can cause these warnings, so their number is limited. Thread-safe.
+ * Logs a warning when this node and a peer cannot decrypt each other's packets. Rate-limited,
+ * because any sender can trigger it. Thread-safe.
  */
 public final class KeyWarnings {
-    /** There is at most one warning about a host in this time. */
+    /** Minimum time between two warnings about the same host. */
     private static final long REPEAT_NANOS = Duration.ofMinutes(10).toNanos();
 
-    /** Maximum number of hosts in this time. There are no warnings about further ones. */
+    /** Maximum number of hosts warned about per {@link #REPEAT_NANOS}. Others are not logged. */
     private static final int MAX_HOSTS = 16;
 
     private final Logger log;
     private final Consumer<Runnable> writer;
 
-    /** The last warning about each host. Ports do not count: each TCP connection has a new one. */
+    /** The last warning per host. Ignores the port, which differs for each TCP connection. */
     private final Map<String, Warning> warnings = new ConcurrentHashMap<>();
 
     /**
-     * @param writer runs the tasks that write the lines, where they cannot block the event loop
+     * @param writer runs logging tasks off the event loop, because logging may block
      */
     public KeyWarnings(Logger log, Consumer<Runnable> writer) {
         this.log = log;

@@ -28,8 +28,8 @@ import javax.crypto.spec.GCMParameterSpec;
  * no nonce is used twice. UDP and TCP have sessions of their own, because a TCP packet may arrive
  * much later than others.
  *
- * <p>After a restart, a node no longer knows which packets have arrived. This does no harm: the
- * protocol accepts only packets that name the new process. Not thread-safe, except where noted.
+ * <p>Replay state is lost on restart. This is safe, because the protocol accepts only packets
+ * addressed to the new generation. Not thread-safe, except where noted.
  */
 public final class PacketCipher {
     /** Number of bytes that encryption adds to a packet. */
@@ -48,10 +48,10 @@ public final class PacketCipher {
     private final PacketPrefix prefix;
     private final RandomGenerator random;
 
-    /** Which packets of each session have arrived. Each process has one for UDP and one for TCP. */
+    /** Replay window by session id. Each sender has one session for UDP and one for TCP. */
     private final Map<Long, ReplayWindow> sessions = new RecentEntries<>();
 
-    /** Mark of the last key in the list of each node. */
+    /** Mark (one-byte id) of the last key in each peer's key ring, to track key rotation. */
     private final Map<Address, Integer> lastKeys =
             Collections.synchronizedMap(new RecentEntries<>());
 
@@ -74,19 +74,17 @@ public final class PacketCipher {
         this.tcp = new OwnSession();
     }
 
-    /** Any thread. */
+    /** Returns the current keys. Thread-safe. */
     public KeyRing keys() {
         return keys;
     }
 
-    /** Replaces the keys. Any thread. */
+    /** Replaces the keys. Thread-safe. */
     public void setKeys(KeyRing keys) {
         this.keys = keys;
     }
 
-    /**
-     * Whether the last packet of a node showed that it has the last key of this node. Any thread.
-     */
+    /** Returns whether the peer's key ring ends with the same key as this node's. Thread-safe. */
     public boolean hasLastKey(Address node) {
         return lastKeys.getOrDefault(node, -1) == keys.last().mark();
     }
@@ -191,7 +189,7 @@ public final class PacketCipher {
         throw new InvalidPacketException(reason);
     }
 
-    /** Prepares a cipher for a packet. The tag also protects the marks and the transport. */
+    /** Initializes the cipher. The GCM tag also authenticates the key marks and transport kind. */
     private static void init(
             Cipher cipher, int mode, EncryptionKey key, TransportKind transport, byte[] packet)
             throws GeneralSecurityException {
@@ -207,7 +205,7 @@ public final class PacketCipher {
         return packet.remaining() >= Short.BYTES && packet.getShort(packet.position()) == magic;
     }
 
-    /** Creates the nonces of the packets that this node sends by UDP, or of those by TCP. */
+    /** Generates the nonces for outgoing packets of one transport (UDP or TCP). */
     private final class OwnSession {
         private long id = random.nextLong();
         private int counter;
@@ -216,7 +214,7 @@ public final class PacketCipher {
             byte[] nonce = ByteBuffer.allocate(NONCE_BYTES).putLong(id).putInt(counter).array();
             counter++;
             if (counter == 0) {
-                id = random.nextLong(); // all numbers of this session are used
+                id = random.nextLong(); // the counter wrapped around: start a new session
             }
             return nonce;
         }
@@ -230,11 +228,11 @@ public final class PacketCipher {
         }
     }
 
-    /** A map that forgets the least recently used entry if it has too many. */
+    /** An LRU map with at most {@link #CAPACITY} entries. */
     private static final class RecentEntries<K, V> extends LinkedHashMap<K, V> {
         private static final long serialVersionUID = 1L;
 
-        /** If there are more sessions, old packets of forgotten ones would be accepted again. */
+        /** Maximum number of entries. Packets of an evicted session could be replayed. */
         private static final int CAPACITY = 1 << 17;
 
         RecentEntries() {

@@ -5,11 +5,11 @@ import io.gossipdiscovery.model.Address;
 import java.util.Arrays;
 
 /**
- * Remembers which of the latest packets of a sender have arrived. Packets may arrive out of order,
- * but each counts only once.
+ * Sliding window of the packet numbers received in one session. Detects replays, but allows packets
+ * to arrive out of order.
  */
 final class ReplayWindow {
-    /** Packets that are this much older than the latest one are treated as repeated. */
+    /** Window size in packets. Packets older than the window are rejected as replays. */
     static final int SIZE = 256;
 
     final Address sender;

@@ -15,7 +15,7 @@ public final class EventLog implements Consumer<ClusterEvent> {
     private final Consumer<Runnable> writer;
 
     /**
-     * @param writer runs the tasks that write the lines, where they cannot block the event loop
+     * @param writer runs logging tasks off the event loop, because logging may block
      */
     public EventLog(Logger log, Consumer<Runnable> writer) {
         this.log = log;
@@ -40,7 +40,7 @@ public final class EventLog implements Consumer<ClusterEvent> {
                             "No other node replies to this node. It keeps the services it knows."
                                     + " Check its network.");
             case RECONNECTED -> write(Level.INFO, event, "Other nodes reply again");
-            default -> {} // only the cluster page shows it
+            default -> {} // other events appear on the cluster page but are not logged
         }
     }
 

@@ -33,8 +33,8 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Everything that a node remembers for people, in limited memory. The protocol does not read it, so
- * its times may come from the wall clock. Thread-safe.
+ * Bounded diagnostic history of a node: events, member histories and statistics. The protocol never
+ * reads it, so wall-clock timestamps are safe here. Thread-safe.
  */
 public final class History implements SwimListener {
     /** Maximum number of events. The oldest is dropped first. */
@@ -42,18 +42,18 @@ public final class History implements SwimListener {
 
     private static final Duration REMEMBERED = Duration.ofHours(1);
 
-    /** Published events with the same name count as one in this time. */
+    /** A published event name is recorded at most once per interval of this length. */
     private static final Duration PUBLISHED_INTERVAL = Duration.ofMinutes(10);
 
-    /** Maximum number of names of published events in that time. Further ones are ignored. */
+    /** Maximum number of event names per {@link #PUBLISHED_INTERVAL}. Others are not recorded. */
     private static final int MAX_PUBLISHED = 32;
 
-    /** A member disagrees if its view differs for this time. */
+    /** How long a member's view must differ from this node's before DISAGREED is recorded. */
     private static final Duration DISAGREES_AFTER = Duration.ofSeconds(10);
 
     /**
-     * Each change makes views differ for a moment. So differences count only if this node's own
-     * view has not changed for this time.
+     * How long to ignore view mismatches after this node's view changes. Views always differ
+     * briefly while a change spreads.
      */
     private static final Duration QUIET = Duration.ofSeconds(2);
 
@@ -68,7 +68,7 @@ public final class History implements SwimListener {
     NodeId self;
     int localHealth;
 
-    /** Whether this node finds the members again after a long pause. */
+    /** Whether this node is rejoining the cluster after a long pause. */
     boolean isRejoining;
 
     private long changes;
@@ -92,7 +92,7 @@ public final class History implements SwimListener {
         add(new ClusterEvent(now(), Kind.STARTED, null));
     }
 
-    /** Returns a number that grows with each change of an event, a status or an agreement. */
+    /** Returns a counter that increases with each new event, member change or agreement change. */
     public synchronized long changes() {
         return changes;
     }
@@ -130,7 +130,7 @@ public final class History implements SwimListener {
                 steps.isEmpty() ? 0 : countAgreeingSince(steps.get(steps.size() - 1).at()));
     }
 
-    /** Returns how many live members had the same view after a time. */
+    /** Counts the live members whose view matched this node's view after the given time. */
     private int countAgreeingSince(Instant time) {
         return (int)
                 members.values().stream()
@@ -169,7 +169,7 @@ public final class History implements SwimListener {
         }
     }
 
-    /** Creates an event with a member as it last announced services. */
+    /** Creates an event about a member, using its last snapshot that included services. */
     private ClusterEvent event(Kind kind, NodeId member) {
         return new ClusterEvent(now(), kind, named(member));
     }
@@ -237,8 +237,8 @@ public final class History implements SwimListener {
     }
 
     /**
-     * The protocol also ends an isolation after a time limit, without a reply. People still want to
-     * see it then, so here it ends with the next reply.
+     * Records only the start of an isolation. {@link #probeEnded} records the end on the next
+     * reply, because the protocol also ends isolation on a timeout, while still cut off.
      */
     @Override
     public synchronized void isolationChanged(boolean isIsolated) {

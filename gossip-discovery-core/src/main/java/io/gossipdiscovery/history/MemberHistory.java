@@ -28,14 +28,14 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What a node remembers about the member at one address: its status, and step by step why it was
- * considered suspect or dead. {@link History} guards it.
+ * The status of the member at one address, and the steps that led to it. Guarded by the lock of
+ * {@link History}.
  */
 final class MemberHistory {
     /** Maximum number of steps. The oldest is dropped first. */
     static final int MAX_STEPS = 24;
 
-    /** No node remembers a dead member for longer, but a packet can state any age. */
+    /** Upper bound for the time since a member's death. Larger values in a rumor are clamped. */
     private static final long MAX_AGE_SECONDS = Duration.ofDays(7).toSeconds();
 
     private final History history;
@@ -45,7 +45,7 @@ final class MemberHistory {
     @Nullable Instant lastReply;
     @Nullable Member latest;
 
-    /** The member as it last announced services, to name it after it has restarted or left. */
+    /** The member's last snapshot with services. Supplies its name after it restarts or leaves. */
     @Nullable Member named;
 
     MemberHistory(History history) {
@@ -82,7 +82,7 @@ final class MemberHistory {
         }
     }
 
-    /** A suspicion that is refuted before callers avoid the member is a step, but no event. */
+    /** Records a status change. A suspicion creates an event only once callers avoid the member. */
     private void statusChanged(Member before, Member after, Status last) {
         boolean wasLive = before.status().isLive();
         if (before.status() != after.status() && after.status() == MemberStatus.ALIVE) {
@@ -125,7 +125,7 @@ final class MemberHistory {
         return status == InstanceStatus.DOWN || status == InstanceStatus.OUT_OF_SERVICE;
     }
 
-    /** Adds an event if the services of a process are known for the first time. */
+    /** Records JOINED or RESTARTED when the services of a new process first become known. */
     private void servicesKnown(@Nullable Member known, Member after) {
         Instance former = known == null ? null : known.firstInstance().orElse(null);
         if (known != null && former != null && known.id().equals(after.id())) {
@@ -139,7 +139,7 @@ final class MemberHistory {
     }
 
     /**
-     * @param before the same process, or null if it is new
+     * @param before previous state of the member, or null if it is new or has restarted
      */
     private Status nextStatus(@Nullable Member before, Member after) {
         // If the process is younger than this node, this node has seen all its changes.
@@ -159,7 +159,7 @@ final class MemberHistory {
                 : new Status(since, null, 0, null, instances);
     }
 
-    /** Returns when each instance announced its status, if this node saw that. */
+    /** Returns when each instance entered its current status. Omits unknown times. */
     private Map<Instance.Key, Instant> instances(
             @Nullable Member before, Member after, @Nullable Instant now) {
         if (after.metadata().isEmpty() || now == null) {
@@ -201,9 +201,9 @@ final class MemberHistory {
     }
 
     /**
-     * Another node reports the member as suspect. Its status changes afterwards.
+     * Records a suspicion about the member. Called before its status changes.
      *
-     * @param deadAt when it is declared dead, or null if it has refuted already
+     * @param deadAt when the member will be declared dead, or null if it has already refuted
      */
     void suspected(Rumor.Suspect suspicion, int reporters, @Nullable Instant deadAt) {
         FailureEvidence evidence = suspicion.evidence();
@@ -218,7 +218,7 @@ final class MemberHistory {
                 new Report(names(by), evidence, reporters, deadAt));
     }
 
-    /** The member is declared dead. Its status changes afterwards. */
+    /** Records that the member was declared dead. Called before its status changes. */
     void declaredDead(Rumor.Dead dead) {
         List<NodeId> by = new ArrayList<>(List.of(dead.reporter()));
         if (dead.secondReporter() != null) {
@@ -260,7 +260,7 @@ final class MemberHistory {
         return new ClusterEvent(history.now(), kind, named);
     }
 
-    /** Adds an event, unless it is about the start or the end of this node itself. */
+    /** Records an event, except during a rejoin. For this node itself, records only STATUS. */
     private void addEvent(ClusterEvent event) {
         boolean isOwn = named != null && named.id().address().equals(history.self.address());
         if (!history.isRejoining && (!isOwn || event.kind() == ClusterEvent.Kind.STATUS)) {

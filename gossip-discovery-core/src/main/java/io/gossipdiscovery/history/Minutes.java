@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/** How a node worked in each minute of the last hour. Not thread-safe. */
+/** Per-minute health, probe and traffic statistics for the last hour. Not thread-safe. */
 final class Minutes {
     static final int MAX_MINUTES = 60;
 
-    /** Maximum number of round trips in one minute. Further ones are ignored. */
+    /** Maximum number of round-trip time samples per minute. Further samples are ignored. */
     private static final int MAX_ROUND_TRIPS = 100;
 
     private static final long MINUTE_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -24,7 +24,7 @@ final class Minutes {
     private final LongSupplier bytes;
     private final Deque<Minute> past = new ArrayDeque<>();
 
-    /** Round trips of the present minute. */
+    /** Round-trip time samples of the current minute. */
     private final List<Integer> roundTripMicros = new ArrayList<>();
 
     private long startNanos;
@@ -44,7 +44,7 @@ final class Minutes {
         startNanos = nanoTime.getAsLong();
     }
 
-    /** Returns the minutes, the oldest first. The last one is still running. */
+    /** Returns per-minute statistics, oldest first. The last entry is the current minute. */
     List<Minute> list() {
         endMinutes();
         List<Minute> minutes = new ArrayList<>(past);

@@ -12,14 +12,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Remembers who sends packets that this node drops. Not thread-safe. */
+/** Tracks the hosts whose packets this node rejected. Not thread-safe. */
 final class RejectedSenders {
     /** Maximum number of senders. The one whose last packet is oldest is dropped first. */
     static final int MAX_SENDERS = 8;
 
     private static final Duration REMEMBERED = Duration.ofMinutes(10);
 
-    /** Reasons that also occur in a healthy cluster. */
+    /** Rejection reasons that are not recorded, because they also occur in a healthy cluster. */
     private static final Set<Rejection> NORMAL =
             EnumSet.of(
                     Rejection.OWN_ADDRESS,
@@ -30,7 +30,7 @@ final class RejectedSenders {
 
     private final Map<Sender, RejectedSender> senders = new LinkedHashMap<>();
 
-    /** Returns the senders, the latest one last. */
+    /** Returns the senders rejected in the last ten minutes, most recent last. */
     List<RejectedSender> list(Instant now) {
         senders.values().removeIf(sender -> sender.last().isBefore(now.minus(REMEMBERED)));
         return List.copyOf(senders.values());
@@ -41,7 +41,7 @@ final class RejectedSenders {
             return;
         }
         Sender sender = new Sender(from.withPort(1), reason);
-        RejectedSender last = senders.remove(sender); // so that it becomes the last
+        RejectedSender last = senders.remove(sender); // reinserted below as the newest entry
         long packets = last == null ? 1 : last.packets() + 1;
         String host = last == null ? from.host() : last.from();
         senders.put(sender, new RejectedSender(host, reason.name(), packets, now));
@@ -51,7 +51,7 @@ final class RejectedSenders {
     }
 
     /**
-     * @param anyPort the host with port 1, because it may use many ports
+     * @param anyPort the sender's address with the port set to 1, so all ports share one entry
      */
     private record Sender(Address anyPort, Rejection reason) {}
 }

@@ -48,7 +48,7 @@ final class StepText {
         };
     }
 
-    /** Returns "a, b and c". */
+    /** Joins names in the form "a, b and c". */
     static String list(List<String> names) {
         int last = names.size() - 1;
         return last < 1

@@ -1,4 +1,4 @@
-/** What happened to the members of the cluster: for people, not for the protocol. */
+/** Diagnostic history of the cluster and its members. The protocol does not read it. */
 @NullMarked
 package io.gossipdiscovery.history;
 

@@ -65,10 +65,10 @@ public record Address(long high, long low, int port) implements Comparable<Addre
         boolean isV6 = text.indexOf(':') >= 0 && text.indexOf('%') < 0;
         if (isV6 || V4.matcher(text).matches()) {
             try {
-                // For an IPv4 address or brackets, the JDK does not ask a name server.
+                // The JDK does no DNS look-up for IPv4 literals or bracketed IPv6 literals.
                 return of(InetAddress.getByName(isV6 ? "[" + text + "]" : text), port);
             } catch (UnknownHostException e) {
-                // not an address either
+                // invalid literal: fall through to the exception below
             }
         }
         throw new IllegalArgumentException("not an IP literal: '" + literal + "'");
@@ -134,7 +134,7 @@ public record Address(long high, long low, int port) implements Comparable<Addre
                         .orElse(host);
     }
 
-    // Written out, because the generated methods are slow until the JVM has compiled them.
+    // Hand-written: a record's generated equals and hashCode are slow until JIT-compiled.
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof Address it && port == it.port && low == it.low && high == it.high;

@@ -9,7 +9,7 @@ import java.time.Instant;
  * Something that happened in the cluster, as one node saw it. Immutable.
  *
  * @param at when it began; or when it ended, if there is a duration
- * @param member the member that it is about, as it was then, with its first instance; null if it is
+ * @param member snapshot of the affected member with only its first instance; null if the event is
  *     about this node
  * @param evidence why the member was suspect or dead; null for other events
  * @param duration how long it lasted; null for events that have no end
@@ -32,7 +32,7 @@ public record ClusterEvent(
         JOINED,
         /** A new process took the address of a member, and its services are known now. */
         RESTARTED,
-        /** The member stopped properly. */
+        /** The member left the cluster gracefully. */
         LEFT,
         /** The member does not reply, so callers avoid it. */
         SUSPECTED,
@@ -42,9 +42,9 @@ public record ClusterEvent(
         RECOVERED,
         /** A member that was declared dead is alive. */
         RETURNED,
-        /** The member came and went too often, so callers avoid it. */
+        /** The member failed and recovered too often, so callers avoid it. */
         FLAPPING,
-        /** The first instance of the member announced that it is out of order, or up again. */
+        /** The member's first instance became DOWN or OUT_OF_SERVICE, or returned to UP. */
         STATUS,
         /** This application stopped calling an instance, because a call failed. */
         EJECTED,
@@ -53,7 +53,7 @@ public record ClusterEvent(
          * there may be thousands.
          */
         PUBLISHED,
-        /** The member has another view of the cluster than this node. */
+        /** The member's view of the cluster differs from this node's view. */
         DISAGREED,
         /** The member has the same view as this node again. */
         AGREED,
@@ -69,7 +69,7 @@ public record ClusterEvent(
         member = member == null ? null : member.withFirstInstance();
     }
 
-    /** Creates an event that consists of nothing but its kind. */
+    /** Creates an event without evidence, duration or detail. */
     public ClusterEvent(Instant at, Kind kind, @Nullable Member member) {
         this(at, kind, member, null, null, null);
     }
@@ -78,7 +78,7 @@ public record ClusterEvent(
         return new ClusterEvent(at, kind, member, evidence, duration, detail);
     }
 
-    /** Sets the duration from a time until the event. */
+    /** Returns a copy whose duration is the time from {@code start} to {@link #at}. */
     public ClusterEvent withStart(@Nullable Instant start) {
         Duration length = start == null ? null : Duration.between(start, at);
         return new ClusterEvent(at, kind, member, evidence, length, detail);

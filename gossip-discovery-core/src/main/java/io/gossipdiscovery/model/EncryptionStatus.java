@@ -7,9 +7,9 @@ import java.util.List;
  *
  * @param keys marks of the keys that it accepts, or {@code plain} for no encryption. It encrypts
  *     with the first one
- * @param membersWithoutLastKey live members whose list of keys does not end with the same key as
- *     this one, or that do not encrypt yet. While the key changes, take the next step when this
- *     list is empty. Always empty if there is only one key
+ * @param membersWithoutLastKey live members whose last key differs from this node's last key, or
+ *     that do not encrypt yet. During a key rotation, take the next step when this list is empty.
+ *     Always empty if there is only one key
  */
 public record EncryptionStatus(List<String> keys, List<Address> membersWithoutLastKey) {
     public EncryptionStatus {

@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param agreement whether it has the same view of the cluster as this node
  * @param lastReply when it last replied to a probe of this node, or null
  * @param steps what happened, the oldest first. Empty if the member never had a problem
- * @param confirmations number of live members that are known to agree since the last step
+ * @param confirmations number of live members whose view matched this node's after the last step
  */
 public record Explanation(
         Address address,
@@ -28,7 +28,7 @@ public record Explanation(
         int confirmations) {
 
     /**
-     * Since when and why a member has its status.
+     * When a member entered its current status, and the evidence for that status.
      *
      * @param since when this node saw the status begin, or null if it began earlier
      * @param evidence the strongest evidence against a suspect or dead member, otherwise null
@@ -42,14 +42,14 @@ public record Explanation(
             int reporters,
             @Nullable Instant deadAt,
             Map<Instance.Key, Instant> instances) {
-        /** Nothing is known. */
+        /** Placeholder for a member with no recorded status. */
         public static final Status NONE = new Status(null, null, 0, null, Map.of());
     }
 
     /**
      * Whether a member has the same view of the cluster as this node.
      *
-     * @param isSame null until that is known
+     * @param isSame whether the views match, or null if not yet known
      * @param lastSame when the views were last the same, or null
      * @param differentSince since when they differ, or null
      */
@@ -57,7 +57,7 @@ public record Explanation(
             @Nullable Boolean isSame,
             @Nullable Instant lastSame,
             @Nullable Instant differentSince) {
-        /** Nothing is known. */
+        /** Placeholder until the member's view has been compared with this node's. */
         public static final Agreement UNKNOWN = new Agreement(null, null, null);
     }
 
@@ -82,7 +82,7 @@ public record Explanation(
     }
 
     /**
-     * One event.
+     * An entry in a member's history.
      *
      * @param text the event in one line
      * @param localHealth the health of this node at that time; 0 is healthy
@@ -104,12 +104,12 @@ public record Explanation(
     }
 
     /**
-     * A probe by this node. Members are given by {@link Member#name}.
+     * Result of a probe sent by this node. Members are identified by {@link Member#name}.
      *
      * @param path how the reply came, or null if there was none
-     * @param helpers members that probed it for this node, and got no reply either
-     * @param missingHelpers members that were asked to do so, but did not answer this node
-     * @param tcp answer to a TCP connection, or null if none was tried
+     * @param helpers members that probed the target indirectly and also got no reply
+     * @param missingHelpers members that did not answer the request for an indirect probe
+     * @param tcp result of the TCP connection attempt, or null if there was none
      */
     public record Probe(
             long millis,
@@ -119,14 +119,14 @@ public record Explanation(
             List<String> missingHelpers,
             @Nullable TcpAnswer tcp) {}
 
-    /** How the reply to a probe came. */
+    /** The route by which a probe reply arrived. */
     public enum ReplyPath {
         UDP,
         TCP,
         HELPER
     }
 
-    /** What happened to a TCP connection to a member. */
+    /** Result of a TCP connection attempt to a member. */
     public enum TcpAnswer {
         REFUSED,
         ACCEPTED,

@@ -74,7 +74,7 @@ public record Instance(
                 service, id, host, port, secure, status, version, new TreeMap<>(metadata));
     }
 
-    /** Returns a name for people: the id, after the service if the id does not begin with it. */
+    /** Returns a display name: {@code service/id}, or only the id if it starts with the service. */
     public String name() {
         return id.startsWith(service) ? id : service + "/" + id;
     }

@@ -1,11 +1,11 @@
 package io.gossipdiscovery.model;
 
-/** The status that a node announces for one of its instances. Callers use only {@link #UP}. */
+/** The announced status of an instance. Callers use UP instances, or DRAINING if none is UP. */
 public enum InstanceStatus {
     UP,
     /** Not ready yet. */
     STARTING,
-    /** Stops soon, and finishes the calls that it has. */
+    /** The instance is shutting down, but still answers calls. */
     DRAINING,
     /** Taken out of service by an operator. */
     OUT_OF_SERVICE,

@@ -44,7 +44,7 @@ public final class Limits {
         return text.getBytes(StandardCharsets.UTF_8).length;
     }
 
-    /** Checks an event or a question. */
+    /** Validates the name and payload size of an event, question or answer. */
     public static void checkMessage(String name, byte[] payload) {
         checkName("name", name);
         check("payload of '" + name + "'", payload.length, "bytes", PAYLOAD_BYTES);

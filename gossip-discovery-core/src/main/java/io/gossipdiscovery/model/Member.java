@@ -28,8 +28,8 @@ public record Member(
     }
 
     /**
-     * Returns a name for people: that of its first instance, such as {@code stock-7}, or its
-     * address if its instances are not known.
+     * Returns a display name: the name of the first instance, such as {@code stock-7}, or the
+     * member's address if no instance is known.
      */
     public String name() {
         return firstInstance().map(Instance::name).orElseGet(() -> id.address().toString());
@@ -41,7 +41,7 @@ public record Member(
         return instances.isEmpty() ? Optional.empty() : Optional.of(instances.get(0));
     }
 
-    /** Returns a copy without labels and further instances, which needs little memory. */
+    /** Returns this member with only its first instance and no labels, to save memory. */
     Member withFirstInstance() {
         if (metadata.isEmpty() || metadata.get().labels().isEmpty() && instances().size() <= 1) {
             return this;
@@ -56,12 +56,12 @@ public record Member(
         return new Member(id, status, incarnation, first, isFlapping, isAvoided);
     }
 
-    /** Returns its instances, or an empty list until this node has received them. */
+    /** Returns the member's instances, or an empty list until its metadata has arrived. */
     public List<Instance> instances() {
         return metadata.map(NodeMetadata::instances).orElse(List.of());
     }
 
-    /** Returns the status for callers: SUSPECT if they should avoid the live member. */
+    /** Returns the status for routing: a live member is SUSPECT if avoided, otherwise ALIVE. */
     public MemberStatus callerStatus() {
         if (!status.isLive()) {
             return status;
@@ -69,7 +69,7 @@ public record Member(
         return isAvoided ? MemberStatus.SUSPECT : MemberStatus.ALIVE;
     }
 
-    /** Returns whether the catalog lists its services: it is live, and its metadata is known. */
+    /** Returns whether this member is live and has metadata, so the catalog lists its services. */
     public boolean isVisible() {
         return status.isLive() && metadata.isPresent();
     }

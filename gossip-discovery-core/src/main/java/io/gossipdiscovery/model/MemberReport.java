@@ -6,13 +6,12 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What a node remembers about a member at the moment when it is asked. Immutable.
+ * A node's diagnostic report about one member. Immutable.
  *
  * @param udp packets by UDP. Each node pings all others, one after the other
  * @param tcp packets by TCP. Each node keeps connections to a few others only
- * @param history what happened to the member, one line for each event. Empty unless the node was
- *     asked about this member alone. If the member is the node itself, also its settings without
- *     keys, and its counters
+ * @param history the member's history, one line per event. Empty unless only this member was
+ *     requested. A node's report about itself also lists its settings (without keys) and counters
  */
 public record MemberReport(
         NodeId member, MemberStatus status, Traffic udp, Traffic tcp, List<String> history) {

@@ -7,11 +7,11 @@ package io.gossipdiscovery.model;
 public enum MemberStatus {
     /** Replies, as far as this node knows. */
     ALIVE,
-    /** Did not reply to a node. It is declared dead unless it refutes that in time. */
+    /** The member failed a probe. It is declared dead unless it refutes the suspicion in time. */
     SUSPECT,
     /** Declared dead by this node or another one. */
     DEAD,
-    /** Left the cluster by itself. */
+    /** The member left the cluster gracefully. */
     LEFT;
 
     /** Returns whether the member still belongs to the cluster. */

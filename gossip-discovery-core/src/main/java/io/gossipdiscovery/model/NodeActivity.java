@@ -6,12 +6,12 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * How well a node works, and how well it reaches the others. Immutable.
+ * Health, probe and traffic statistics of a node. Immutable.
  *
  * @param lastReply when another member last replied to a probe, or null
- * @param isolatedSince since when no other member replies, or null if one does
- * @param minutes the last hour, oldest first. The last minute is still running
- * @param rejections who sent packets in the last ten minutes that this node dropped
+ * @param isolatedSince when this node became isolated, or null if it is not isolated
+ * @param minutes statistics for the last hour, oldest first, ending with the current minute
+ * @param rejections hosts whose packets this node rejected in the last ten minutes
  */
 public record NodeActivity(
         @Nullable Instant lastReply,
@@ -20,12 +20,13 @@ public record NodeActivity(
         List<RejectedSender> rejections) {
 
     /**
-     * One minute of a node.
+     * A node's statistics for one minute.
      *
      * @param localHealth the worst health score of the node; 0 is healthy
-     * @param roundTripMicros median of the probes that UDP answered at once; 0 if there were none
+     * @param roundTripMicros median round-trip time of probes answered on the first UDP attempt; 0
+     *     if there were none
      * @param probes number of probes that ended
-     * @param retried number of probes that only a further attempt answered
+     * @param retried number of probes answered only after a retry
      * @param failed number of probes without any reply
      * @param bytes sent and received
      */

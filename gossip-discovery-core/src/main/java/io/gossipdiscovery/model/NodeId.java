@@ -28,7 +28,7 @@ public record NodeId(Address address, long generation) implements Comparable<Nod
     /**
      * Creates the id of a process that starts now.
      *
-     * @param random its lowest bits are used
+     * @param random supplies the low bits of the generation
      */
     public static NodeId of(Address address, Instant start, int random) {
         long millis = Math.max(1, start.toEpochMilli());
@@ -40,7 +40,7 @@ public record NodeId(Address address, long generation) implements Comparable<Nod
         return Instant.ofEpochMilli(generation >> RANDOM_BITS);
     }
 
-    // Written out, because the generated methods are slow until the JVM has compiled them.
+    // Hand-written: a record's generated equals and hashCode are slow until JIT-compiled.
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof NodeId it

@@ -35,7 +35,7 @@ public record NodeMetadata(
         return new NodeMetadata(1, new TreeMap<>(labels), List.of());
     }
 
-    /** Returns the next version, with other instances. */
+    /** Returns a copy with the given instances and an incremented version. */
     public NodeMetadata next(List<Instance> instances) {
         return new NodeMetadata(version + 1, labels, instances);
     }

@@ -7,9 +7,9 @@ package io.gossipdiscovery.model;
  * @param members number of other live nodes
  */
 public record Visibility(int seen, int members) {
-    /** Returns whether at least this fraction of the nodes, 0 to 1, confirmed it. */
+    /** Returns whether at least this fraction (0 to 1) of the peers confirmed the metadata. */
     public boolean reaches(double fraction) {
-        // 0.98 × 50 is slightly more than 49 in floating point.
+        // The tolerance absorbs floating-point rounding errors in the product.
         return seen >= fraction * members - 1e-9;
     }
 

@@ -90,7 +90,7 @@ final class BindAddress {
         return advertised.withPort(bind.advertisedPort() != 0 ? bind.advertisedPort() : boundPort);
     }
 
-    /** Returns whether the IP version of this address allows packets to the other address. */
+    /** Returns whether the bind address is a wildcard or has the IP version of {@code other}. */
     boolean reaches(Address other) {
         return address.isWildcard() || other.isV4() == address.isV4();
     }

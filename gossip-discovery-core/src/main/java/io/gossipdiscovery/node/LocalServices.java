@@ -56,7 +56,7 @@ public final class LocalServices {
         update(removed, added);
     }
 
-    /** Returns whether there was an instance with this key. */
+    /** Removes the instance with this key. Returns whether it existed. */
     public boolean remove(Instance.Key key) {
         return update(List.of(key), List.of());
     }
@@ -70,7 +70,7 @@ public final class LocalServices {
                         .toList());
     }
 
-    /** Returns whether anything changed. */
+    /** Applies and announces the removals and additions. Returns whether anything changed. */
     private synchronized boolean update(
             Collection<Instance.Key> removed, Collection<Instance> added) {
         Map<Instance.Key, Instance> next = new LinkedHashMap<>(byKey);

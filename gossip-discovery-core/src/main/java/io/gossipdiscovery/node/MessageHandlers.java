@@ -26,14 +26,14 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Passes received events, questions and answers to the code of this application, one after the
- * other. If it is too slow, it learns that events are lost.
+ * Dispatches received events, questions and answers to application callbacks, one at a time. If the
+ * queue is full, events are dropped and reported as {@link EventsLost}.
  */
 final class MessageHandlers implements SwimListener {
-    /** If waiting messages need more memory than this, further events and questions are lost. */
+    /** Memory limit for queued messages. Above it, new events and questions are dropped. */
     static final long MAX_WAITING_BYTES = 16L << 20;
 
-    /** Memory for a waiting message, not counting its payload. */
+    /** Estimated memory overhead of a queued message, excluding its payload. */
     private static final int MESSAGE_BYTES = 200;
 
     private static final Logger log = LoggerFactory.getLogger(Node.class);
@@ -48,7 +48,7 @@ final class MessageHandlers implements SwimListener {
     private final AtomicLong waitingBytes = new AtomicLong();
 
     /**
-     * Creates a list without handlers.
+     * Creates a dispatcher with no subscribers or handlers.
      *
      * @param callbacks runs one task at a time
      * @param sender sends an answer to the node that asked
@@ -79,7 +79,7 @@ final class MessageHandlers implements SwimListener {
         }
     }
 
-    /** Passes on the loss, together with others that follow until then. */
+    /** Queues a lost-events notification. Pending notifications are merged per publisher. */
     @Override
     public void eventsLost(EventsLost events) {
         synchronized (lost) {
@@ -134,7 +134,7 @@ final class MessageHandlers implements SwimListener {
         return openQuestions.size();
     }
 
-    /** Returns what completes when the question has ended. */
+    /** Registers a question. The future completes when all members have answered, or on timeout. */
     CompletableFuture<Answers> expectAnswers(long sequence, BiConsumer<NodeId, byte[]> onAnswer) {
         CompletableFuture<Answers> result = new CompletableFuture<>();
         openQuestions.put(sequence, new OpenQuestion(onAnswer, new LinkedHashMap<>(), result));
@@ -155,11 +155,11 @@ final class MessageHandlers implements SwimListener {
         OpenQuestion question = openQuestions.remove(sequence);
         if (question != null) {
             Answers answers = new Answers(question.answers, missing);
-            question.result.completeAsync(() -> answers); // callbacks must not run on this thread
+            question.result.completeAsync(() -> answers); // keeps callbacks off the event loop
         }
     }
 
-    /** Ends all questions of this node. */
+    /** Cancels the futures of all open questions. */
     void close() {
         openQuestions.values().forEach(question -> question.result.cancel(false));
     }
@@ -168,7 +168,7 @@ final class MessageHandlers implements SwimListener {
         return waitingBytes.get() > MAX_WAITING_BYTES;
     }
 
-    /** Runs code of the application, after everything that waits already. */
+    /** Queues an application callback, and counts its message toward the memory limit. */
     private void run(int payloadBytes, Runnable code) {
         long bytes = MESSAGE_BYTES + payloadBytes;
         waitingBytes.addAndGet(bytes);

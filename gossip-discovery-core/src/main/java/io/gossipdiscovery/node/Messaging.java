@@ -43,18 +43,18 @@ import java.util.function.Predicate;
  */
 public final class Messaging {
     /**
-     * Maximum number of bytes per second that a node publishes, counted once for each member. It
-     * may publish four times as much at once.
+     * Publishing rate limit, measured as event size times number of peers. Allows bursts of four
+     * times this amount. Above the limit, {@link #publish} throws.
      */
     static final long BYTES_PER_SECOND = 8L << 20;
 
-    /** In smaller clusters, events count as if there were so many members. */
+    /** The rate limit charges each event for at least this many peers, even in small clusters. */
     private static final int MIN_MEMBERS = 8;
 
-    /** Size of an event, not counting its payload. */
+    /** Per-event overhead that the rate limit adds to the payload size. */
     private static final int EVENT_BYTES = 100;
 
-    /** Maximum number of questions of this node that wait for answers. */
+    /** Maximum number of questions awaiting answers. At the limit, {@code ask} throws. */
     static final int MAX_OPEN_QUESTIONS = 64;
 
     private static final Duration MAX_TIMEOUT = Duration.ofDays(1);
@@ -90,10 +90,10 @@ public final class Messaging {
      * If a member may have missed events, it learns that by {@link #onEventsLost}. A process gets
      * no events that were published before it started.
      *
-     * @param name must be equal to the name at the subscribers
+     * @param name the event name that subscribers pass to {@link #subscribe}
      * @param payload at most {@link Limits#PAYLOAD_BYTES}; must not be changed afterwards
      * @throws IllegalArgumentException if the name or the payload is too long
-     * @throws IllegalStateException if this node publishes more than it may, has left or is closed
+     * @throws IllegalStateException if this node exceeds its rate limit, has left or is closed
      */
     public void publish(String name, byte[] payload) {
         Limits.checkMessage(name, payload);
@@ -114,8 +114,8 @@ public final class Messaging {
     }
 
     /**
-     * Tells the listener if this node may have missed events. Then clear all caches that rely on
-     * events, whatever the names and the publishers of the events are.
+     * Calls the listener when this node may have missed events. The listener should clear every
+     * cache that relies on events, regardless of event name or publisher.
      */
     public Subscription onEventsLost(Consumer<EventsLost> listener) {
         return handlers.subscribe(EventsLost.class, listener);
@@ -127,8 +127,8 @@ public final class Messaging {
     }
 
     /**
-     * Asks some live members. The result completes when all of them have answered, or after the
-     * timeout, with the names of those that have not.
+     * Sends a question to the selected live members. The future completes when all have answered,
+     * or on timeout. {@link Answers#missing} lists the members that did not answer.
      *
      * @param payload at most {@link Limits#PAYLOAD_BYTES}; must not be changed afterwards
      * @param members selects members, for example by service, zone or label
@@ -161,7 +161,7 @@ public final class Messaging {
         Message.Question question = new Message.Question(number, name, payload);
         driver.command(now -> swim.ask(now, question, receivers, timeoutNanos));
         if (!isActive.getAsBoolean()) {
-            result.cancel(false); // closed meanwhile
+            result.cancel(false); // the node left or was closed during this call
         }
         return result;
     }

@@ -45,7 +45,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * The parts of a running node, and the order in which they start and stop. Thread-safe.
+ * Wires together the components of a node, and starts and stops them in order. Thread-safe.
  *
  * <p>The first call of {@link #close} closes the node. Other calls wait until it is closed, but
  * return at once on a thread of the node itself.
@@ -54,9 +54,8 @@ public final class Node implements ProtocolDriver.Owner {
     private static final Logger log = LoggerFactory.getLogger(Node.class);
 
     /**
-     * Gives each process a higher generation than earlier ones at its address, unless the clock was
-     * set back. In that case, {@link Swim} raises the generation later. All other uses are for
-     * people.
+     * Wall clock for the initial generation and for history timestamps. If the clock was set back
+     * and the generation is too low, {@link Swim} raises it later.
      */
     private static final InstantSource CLOCK = Clock.tickMillis(ZoneOffset.UTC);
 
@@ -191,7 +190,7 @@ public final class Node implements ProtocolDriver.Owner {
         return messaging;
     }
 
-    /** Returns facts about the application by name. The caller may add some. */
+    /** Returns the mutable map of custom values that {@link #compareSettings} also compares. */
     public Map<String, String> facts() {
         return facts;
     }
@@ -351,8 +350,8 @@ public final class Node implements ProtocolDriver.Owner {
     }
 
     /**
-     * Waits for an event, but not longer than {@link #WAIT_SECONDS}. An interrupt ends the wait,
-     * and the thread stays interrupted.
+     * Waits up to {@link #WAIT_SECONDS} for the future. An interrupt ends the wait, and the
+     * interrupt flag stays set.
      */
     private static void await(CompletableFuture<Void> event) {
         try {
@@ -364,7 +363,7 @@ public final class Node implements ProtocolDriver.Owner {
         }
     }
 
-    /** Passes on what futures wait for. */
+    /** Completes the futures used by {@link #leave} and {@link #awaitVisible}. */
     private final class Completions implements SwimListener {
         @Override
         public void leaveCompleted() {

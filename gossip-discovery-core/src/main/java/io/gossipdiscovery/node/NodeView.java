@@ -32,7 +32,7 @@ public final class NodeView implements SwimListener {
     private volatile List<Member> members = List.of();
     private volatile Catalog catalog = Catalog.EMPTY;
 
-    /** The members that the catalog lists. It is updated when somebody reads it. */
+    /** The member list from which the catalog was built. Used to rebuild the catalog lazily. */
     private volatile List<Member> listed = members;
 
     private volatile int peers;
@@ -127,7 +127,7 @@ public final class NodeView implements SwimListener {
         isChanged = true;
     }
 
-    /** Keeps the last members and catalog until the node has caught up with the cluster. */
+    /** Suspends updates to the members and catalog while this node rejoins the cluster. */
     @Override
     public void rejoinChanged(boolean isRejoining) {
         this.isRejoining = isRejoining;

@@ -13,12 +13,12 @@ import java.util.TreeMap;
 
 /** Describes a node: version, settings without keys, health and counters. */
 final class OwnState {
-    /** Every node answers this question with its {@link #settings}. */
+    /** Name of the built-in question that every node answers with its {@link #settings}. */
     static final String QUESTION = "gossip-discovery.settings";
 
     private OwnState() {}
 
-    /** Returns all that is useful in a bug report. */
+    /** Returns the node's settings, health and counters as text lines for a bug report. */
     static List<String> lines(Node node) {
         GossipConfig config = node.config();
         SortedMap<String, Long> counters = new TreeMap<>(node.counters().snapshot());
@@ -39,7 +39,7 @@ final class OwnState {
         return lines;
     }
 
-    /** Returns what all members should have in common, such as {@code probe.interval=1s}. */
+    /** Returns the settings that should match on all members, such as {@code probe.interval=1s}. */
     private static List<String> settings(Node node) {
         GossipConfig config = node.config();
         String version = Node.class.getPackage().getImplementationVersion();
@@ -56,7 +56,7 @@ final class OwnState {
         return lines;
     }
 
-    /** Adds what a record contains, such as {@code ProbeConfig[interval=PT1S, attempts=3]}. */
+    /** Adds one line per component of a config record, such as {@code probe.interval=1s}. */
     private static void addAll(List<String> lines, Record config) {
         String[] parts = config.toString().split("Config\\[|, |]");
         for (int i = 1; i < parts.length; i++) {
@@ -65,7 +65,7 @@ final class OwnState {
         }
     }
 
-    /** Answers {@link #QUESTION}. */
+    /** Encodes the node's settings as the answer to {@link #QUESTION}. */
     static byte[] answer(Node node) {
         return String.join("\n", settings(node)).getBytes(StandardCharsets.UTF_8);
     }

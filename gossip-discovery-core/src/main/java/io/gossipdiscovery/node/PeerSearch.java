@@ -51,9 +51,7 @@ final class PeerSearch {
         this.keyWarnings = keyWarnings;
     }
 
-    /**
-     * Starts to look up the seeds, and passes on their addresses whenever they may have changed.
-     */
+    /** Starts resolving the seeds periodically. Passes the addresses to {@code found} each time. */
     void start(Consumer<List<Address>> found) {
         threads.seeds().execute(() -> lookUp(found));
         threads.background().schedule(this::warnIfAlone, WARN_SECONDS, TimeUnit.SECONDS);
@@ -67,14 +65,14 @@ final class PeerSearch {
         }
     }
 
-    /** Remembers the result of a TCP connection, which explains why there is no reply. */
+    /** Records the result of a TCP connection attempt, so {@link #explain} can report it. */
     void tcpEnded(Address address, boolean isAccepted) {
         if (view.peers() == 0 && failures.size() < MAX_FAILURES) {
             failures.put(address, isAccepted ? "not a node of this cluster" : "connection refused");
         }
     }
 
-    /** Returns each seed and why it led to no other node. */
+    /** Lists each seed and why joining through it failed. */
     List<String> explain() {
         List<String> lines = new ArrayList<>();
         for (Seeds.Answer answer : seeds.answers()) {

@@ -21,7 +21,7 @@ final class Threads {
     /** Maximum time that {@link #close} waits for a running task of each executor. */
     private static final long CLOSE_MILLIS = 1_000;
 
-    /** If this many tasks wait in the background, further log lines are dropped. */
+    /** Background queue length at which further log lines are dropped. */
     private static final int MAX_WAITING = 1024;
 
     private final int port;

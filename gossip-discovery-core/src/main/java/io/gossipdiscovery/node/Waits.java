@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Calls that wait until other nodes have seen the services of this node. Thread-safe. */
+/** Tracks the futures of pending {@link Node#awaitVisible} calls. Thread-safe. */
 final class Waits {
     private final Map<Long, CompletableFuture<Visibility>> waiting = new ConcurrentHashMap<>();
     private final AtomicLong numbers = new AtomicLong();
@@ -37,7 +37,7 @@ final class Waits {
         return wait.whenComplete((reached, e) -> waiting.remove(number));
     }
 
-    /** Completes a wait. Called on the event loop. */
+    /** Completes the {@code awaitVisible} future with this number. Called on the event loop. */
     void visibilityReached(long number, Visibility reached) {
         CompletableFuture<Visibility> wait = waiting.get(number);
         if (wait != null) {
@@ -45,7 +45,7 @@ final class Waits {
         }
     }
 
-    /** Cancels all waits, and those that begin later. */
+    /** Cancels all pending futures. Futures created later are cancelled immediately. */
     void close() {
         isClosed = true;
         waiting.values().forEach(wait -> wait.cancel(false));

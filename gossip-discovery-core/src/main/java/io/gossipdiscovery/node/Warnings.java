@@ -19,8 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * Finds out, and logs, what an operator must correct: addresses that others cannot reach, and too
- * much metadata.
+ * Detects and logs problems that an operator must fix: unreachable addresses and too much metadata.
  *
  * <p>Replies go back to where a request came from, so a node with a wrong advertised address still
  * gets replies to its own probes. But probes of other nodes go to the advertised address. Each node
@@ -29,14 +28,14 @@ import java.util.stream.Stream;
  */
 final class Warnings implements SwimListener {
     /**
-     * If other nodes replied to this many probes, but none of them has probed this node, this node
-     * counts as unreachable. For a reachable node, the probability of this is e^-10.
+     * Number of probe replies after which a node that has never been probed considers itself
+     * unreachable. The probability of a false alarm is e^-10.
      */
     private static final int MAX_REPLIES = 10;
 
     /**
-     * How long an instance counts as unreachable after a report. Further reports in this time
-     * extend it, but are not logged.
+     * How long an instance is considered unreachable after a report. Repeated reports restart this
+     * period, but are not logged.
      */
     private static final Duration REMEMBERED = Duration.ofMinutes(10);
 

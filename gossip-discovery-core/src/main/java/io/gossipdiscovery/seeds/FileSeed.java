@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Seeds in a file, one in each line. If a line is wrong, the whole file fails. */
+/** Reads seeds from a file, one per line. An invalid line causes the whole file to be rejected. */
 record FileSeed(Path file) implements SeedSource {
     @Override
     public List<Address> resolve() {

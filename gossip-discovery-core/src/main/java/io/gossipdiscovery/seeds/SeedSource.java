@@ -13,8 +13,8 @@ public interface SeedSource {
     /**
      * Returns the addresses where other nodes may be. The address of this node may be among them.
      *
-     * <p>Called about every 30 s, and every second while the node has no peers. May block for a
-     * moment, but delays the sources behind it. If it throws, the node keeps the last addresses.
+     * <p>Called about every 30 s, and every second while the node has no peers. May block briefly,
+     * which delays the remaining sources. If it throws, the node keeps the previous addresses.
      * Closing the node interrupts the call.
      */
     List<Address> resolve();

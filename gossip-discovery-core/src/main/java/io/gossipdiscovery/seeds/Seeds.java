@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The seeds of a node: several sources, and the last answer of each. If a source fails, its last
- * addresses stay in use. Thread-safe, but only one thread looks them up.
+ * Combines seed sources and caches the latest result of each. If a source fails, its previous
+ * addresses stay in use. Thread-safe, but only one thread may call {@code resolve}.
  */
 public final class Seeds implements SeedSource {
     private static final String SRV = "srv:";
@@ -27,7 +27,7 @@ public final class Seeds implements SeedSource {
     }
 
     /**
-     * The last answer of a source.
+     * The latest look-up result of a seed source.
      *
      * @param source its text in the configuration, or its {@code toString}
      * @param addresses the last addresses it returned
@@ -36,7 +36,7 @@ public final class Seeds implements SeedSource {
     public record Answer(String source, List<Address> addresses, String failure) {}
 
     /**
-     * Reads seeds from a configuration. Looks nothing up.
+     * Parses the configured seeds without resolving them.
      *
      * @throws IllegalArgumentException if a text has none of the forms of {@link #parse(String)}
      */
@@ -45,7 +45,7 @@ public final class Seeds implements SeedSource {
     }
 
     /**
-     * Reads one seed. Looks nothing up.
+     * Parses one seed without resolving it.
      *
      * <ul>
      *   <li>{@code host:port}: an IP address, or a name. Every address of the name is a seed.
@@ -69,7 +69,7 @@ public final class Seeds implements SeedSource {
                 : HostSeed.of(text);
     }
 
-    /** Returns the last answer of each source. */
+    /** Returns the latest look-up result of each seed source. */
     public List<Answer> answers() {
         return sources.stream().map(source -> source.answer).toList();
     }
@@ -80,7 +80,7 @@ public final class Seeds implements SeedSource {
         return addresses();
     }
 
-    /** Looks up one source after the other, and passes on all known addresses after each. */
+    /** Resolves the sources in order. After each, passes all known addresses to {@code found}. */
     public void resolve(Consumer<List<Address>> found) {
         found.accept(addresses());
         for (Source source : sources) {
@@ -155,7 +155,7 @@ public final class Seeds implements SeedSource {
                     log.info("Found seed {} again", source);
                 }
                 isFailing = false;
-            } catch (RuntimeException | Error e) { // may be code of the application
+            } catch (RuntimeException | Error e) { // a custom SeedSource may throw anything
                 if (Thread.currentThread().isInterrupted()) {
                     return; // the node is closing
                 }

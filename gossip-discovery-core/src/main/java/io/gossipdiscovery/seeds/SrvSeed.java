@@ -21,7 +21,7 @@ import javax.naming.directory.InitialDirContext;
  * @param servers {@code dns://host:port}, or {@code dns:} for those of the system
  */
 record SrvSeed(String name, String servers) implements SeedSource {
-    /** The first attempt fails after 1 s, and the second after 2 s. */
+    /** DNS query timeouts: 1 s for the first attempt, 2 s for the retry. */
     private static final Map<String, String> TIMEOUTS =
             Map.of(
                     "com.sun.jndi.dns.timeout.initial", "1000",

@@ -32,8 +32,8 @@ import java.util.function.Function;
 /** Handles a packet in three steps: read it, merge its rumors, answer its message. */
 final class PacketHandler {
     /**
-     * This node passes on the rumors of a packet only if there are at most this many. A larger
-     * packet brings only this node up to date: other nodes know its rumors already.
+     * Maximum number of rumors in a packet that is gossiped further. The rumors of a larger packet
+     * are only merged, because other nodes already know them.
      */
     static final int MAX_GOSSIPED_RUMORS = 80;
 
@@ -66,8 +66,8 @@ final class PacketHandler {
     /**
      * Reads a packet. Returns null if it is invalid, or not meant for exactly this process.
      *
-     * <p>A packet for any process at this address changes nothing, because it may be an old one
-     * that an attacker recorded. If it is a ping, the reply names this process for the next packet.
+     * <p>A packet addressed to {@link WireFormat#ANY_GENERATION} is not merged, because it may be a
+     * replay. If it is a ping, the reply tells the sender this node's generation.
      */
     @Nullable Packet read(TransportKind transport, Address from, ByteBuffer bytes) {
         Packet packet;
@@ -122,7 +122,7 @@ final class PacketHandler {
             }
         }
         if (repeatsRefutedSuspicion) {
-            sender.sendOwnStatus(packet.sender()); // it has missed our refutation
+            sender.sendOwnStatus(packet.sender()); // the sender missed our refutation
         }
         sync.fetchMetadata(packet);
         sync.addSender(packet);
@@ -206,8 +206,8 @@ final class PacketHandler {
     }
 
     /**
-     * Probes a member that requests a sync by UDP only, if it has never answered a probe. Until it
-     * does, this node ignores such requests.
+     * Probes the sender of a UDP-only sync request if it has never answered a probe. Its UDP-only
+     * requests are ignored until it answers.
      */
     private void probeIfUnproven(Packet packet, Message.SyncRequest request) {
         MemberState asker = members.getLive(packet.sender());
@@ -217,9 +217,9 @@ final class PacketHandler {
     }
 
     /**
-     * Sends a node its own status if that is SUSPECT or DEAD, so that the node can refute it. Also
-     * sends it the status of an ended process with a higher generation at its address, so that the
-     * node takes a higher one.
+     * Sends a node its own status if that is SUSPECT or DEAD, so that the node can refute it. If an
+     * ended process at its address had a higher generation, sends that status, so that the node
+     * raises its own generation.
      */
     private void sendStatusIfSuspect(NodeId node) {
         MemberState member = members.get(node.address());

@@ -36,9 +36,9 @@ import java.util.random.RandomGenerator;
  * packets, events and the next deadline come out. It has no clock, thread or socket of its own, so
  * the same inputs always give the same outputs.
  *
- * <p>Not thread-safe. The parameter {@code nowNanos} is the current time of a monotonic clock. Hand
- * in all waiting packets before {@link #advance}: otherwise a node that was busy would miss replies
- * that have already arrived.
+ * <p>Not thread-safe. The parameter {@code nowNanos} is the current time of a monotonic clock. Pass
+ * all queued packets to {@link #receive} before {@link #advance}: otherwise a node that was busy
+ * would miss replies that have already arrived.
  */
 public final class Swim {
     /** If a timer is late by more than this, the process was paused. */
@@ -127,7 +127,7 @@ public final class Swim {
     }
 
     /**
-     * Answers a read-only client, which is no member. Changes nothing.
+     * Answers a read-only client, which is not a member. Changes nothing.
      *
      * @param history returns what happened to the member at an address, one line for each event
      * @return the packets of the answer; none if the request is invalid
@@ -154,7 +154,7 @@ public final class Swim {
     private void applyMemberChanges() {
         MemberChange change;
         while ((change = membership.members().nextChange()) != null) {
-            gossiper.memberChanged(change); // send it to others
+            gossiper.memberChanged(change); // gossip the change
             failureDetector.memberChanged(change); // start, shorten or end the suspicion
             applicationMessages.memberChanged(change); // bring new members up to date
             Member before = change.before();
@@ -215,7 +215,7 @@ public final class Swim {
      * Calls {@link SwimListener#visibilityReached} when a fraction of the other live members has
      * this node's latest metadata, or after the timeout. Does not block.
      *
-     * @param waitId a number to tell waits apart
+     * @param waitId identifies this wait in the callback
      * @param fraction 0 (nobody) to 1 (all)
      */
     public void awaitVisible(long nowNanos, long waitId, double fraction, long timeoutNanos) {
@@ -244,10 +244,10 @@ public final class Swim {
     }
 
     /**
-     * Asks members. Calls {@link SwimListener#answerReceived} for each answer, and then {@link
-     * SwimListener#questionEnded}.
+     * Sends a question to members. Calls {@link SwimListener#answerReceived} for each answer, and
+     * then {@link SwimListener#questionEnded}.
      *
-     * @param question its number must differ from those of other questions of this node
+     * @param question its sequence number must be unique on this node
      */
     public void ask(long nowNanos, Message.Question question, List<NodeId> to, long timeoutNanos) {
         setTime(nowNanos);

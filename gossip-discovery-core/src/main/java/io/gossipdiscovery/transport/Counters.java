@@ -22,11 +22,11 @@ import java.util.concurrent.atomic.AtomicLongArray;
  * operations. Any thread reads.
  */
 public final class Counters implements SwimListener {
-    /** All counters, except those of rejected packets: they have one for each {@link Rejection}. */
+    /** The general counters. Rejected packets are counted separately, per {@link Rejection}. */
     public enum Count {
         UDP_RECEIVED,
         UDP_SENT,
-        /** Not sent: larger than a packet may be, or too many packets were waiting. */
+        /** UDP packets dropped because they were too large or the send queue was full. */
         UDP_DROPPED,
         /** Not sent: the operating system reported an error. */
         UDP_FAILED,
@@ -34,9 +34,9 @@ public final class Counters implements SwimListener {
         UDP_BYTES_SENT,
         TCP_RECEIVED,
         TCP_SENT,
-        /** Not sent: larger than a packet may be, or too many connections were open. */
+        /** TCP packets dropped because they were too large or too many connections were open. */
         TCP_DROPPED,
-        /** Not sent: there was no connection, or it was too slow. */
+        /** TCP packets not sent because connecting or writing failed or timed out. */
         TCP_FAILED,
         TCP_BYTES_RECEIVED,
         TCP_BYTES_SENT,
@@ -51,13 +51,13 @@ public final class Counters implements SwimListener {
         /** Members that this node declared dead. */
         DEATHS_DECLARED,
         SYNCS,
-        /** Changes of this node's metadata that were too fast to be sent one by one. */
+        /** Changes of this node's metadata that were delayed and batched by the rate limit. */
         METADATA_THROTTLED,
         /** Rounds of gossip delayed by the limit on bytes per second. */
         GOSSIP_THROTTLED,
         LIFELINES_OPENED,
         LIFELINES_BROKEN,
-        /** Events that ended with an exception. Should be 0. */
+        /** Exceptions thrown by the protocol or its listeners. Should be 0. */
         FAILURES
     }
 

@@ -13,11 +13,11 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Encrypts what a node sends by another transport, and decrypts what it receives. */
+/** Wraps a transport to encrypt outgoing packets and decrypt incoming packets. */
 public final class EncryptedTransport implements Transport {
     /**
-     * Minimum time between two replies to packets that this node cannot read. Their sender may be
-     * forged, and this node must not flood another one.
+     * Minimum time between replies to undecryptable packets. The source address may be spoofed, so
+     * unlimited replies could flood another host.
      */
     private static final long REFUSAL_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 

@@ -80,7 +80,6 @@ public final class EventLoopThread implements Executor, AutoCloseable {
         return loop.inEventLoop();
     }
 
-    /** Returns the counters of this node. */
     public Counters counters() {
         return counters;
     }

@@ -18,9 +18,9 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A connection that another program opened to this node. Reads one packet and closes. Only a
- * lifeline stays open, so that the other node notices when this process ends. Uses memory only for
- * bytes that arrived, whatever length was claimed.
+ * An accepted TCP connection. Reads one packet and closes. Only a lifeline stays open, so that the
+ * peer notices when this process ends. The buffer grows with the bytes received, regardless of the
+ * length in the header.
  */
 final class InboundConnection extends SimpleChannelInboundHandler<ByteBuf> {
     private static final int INITIAL_BYTES = 512;

@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The last handler of each pipeline. Adds the channel to those that {@link EventLoopThread#close}
- * closes. Logs socket errors for debugging only: they are normal, but Netty would log warnings.
+ * The last handler of each pipeline. Registers the channel for {@link EventLoopThread#close}. Logs
+ * socket errors at debug level: they are normal, but Netty would log warnings.
  */
 @Sharable
 final class LastHandler extends ChannelInboundHandlerAdapter {

@@ -20,8 +20,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * TCP connections to other nodes: one for each packet, and lifelines. A lifeline stays open and
- * idle after its packet. When a process dies, its kernel closes them, and the other side notices at
+ * Opens TCP connections to peers: one per packet, plus lifelines. A lifeline stays open and idle
+ * after its first packet. When a process dies, the kernel closes its lifelines, so peers notice at
  * once. Used on the event loop.
  */
 final class OutboundConnections {
@@ -129,14 +129,14 @@ final class OutboundConnections {
     /** Connects to another node, then runs the callback on the event loop. */
     private Channel connect(Address to, Consumer<ChannelFuture> callback) {
         InetAddress ip = to.inet();
-        // To bind a port is slow if this machine has thousands of connections.
+        // Skip the local bind for same-host peers: it is slow with thousands of open connections.
         InetSocketAddress from = ip.equals(ownIp) ? null : new InetSocketAddress(ownIp, 0);
         ChannelFuture connecting =
                 new Bootstrap()
                         .group(eventLoop.loop())
                         .channelFactory(eventLoop.sockets())
                         .option(ChannelOption.ALLOCATOR, EventLoopThread.BUFFERS)
-                        .option(ChannelOption.SO_REUSEADDR, true) // does not block a restart
+                        .option(ChannelOption.SO_REUSEADDR, true) // lets a restart reuse the port
                         .option(
                                 ChannelOption.CONNECT_TIMEOUT_MILLIS,
                                 (int) limits.connectTimeout().toMillis())
@@ -148,8 +148,8 @@ final class OutboundConnections {
     }
 
     /**
-     * Returns whether a socket is connected to another one. TCP connects a socket to itself if the
-     * kernel chooses the target port as the local port.
+     * Returns whether the connection succeeded and is not a TCP self-connect. A self-connect occurs
+     * if the kernel chooses the target port as the local port.
      */
     private static boolean isConnected(ChannelFuture connecting) {
         Channel channel = connecting.channel();
@@ -157,14 +157,14 @@ final class OutboundConnections {
                 && !Objects.equals(channel.localAddress(), channel.remoteAddress());
     }
 
-    /** Returns whether the other machine is there, but nothing listens on the port. */
+    /** Returns whether the connection was refused: the host is up, but the port is closed. */
     private static boolean isRefused(Throwable cause) {
         return cause instanceof ConnectException && !(cause instanceof ConnectTimeoutException);
     }
 
     /**
-     * Closes a channel. If Netty could not create its socket, {@code channel.close()} would throw
-     * an exception.
+     * Closes the channel only if it is open, because {@code close()} throws if Netty failed to
+     * create the socket.
      */
     private static void close(Channel channel) {
         if (channel.isOpen()) {

@@ -29,7 +29,7 @@ import java.util.function.LongConsumer;
 public final class ProtocolDriver implements TransportListener {
     /** Receives events of the driver, on the event loop. */
     public interface Owner {
-        /** All input of this turn of the event loop is handled. */
+        /** Called after all input of one event loop iteration (a turn) has been handled. */
         void turnEnded();
 
         /** The protocol or {@link #turnEnded} threw an exception. */
@@ -46,15 +46,15 @@ public final class ProtocolDriver implements TransportListener {
     private static final long LATE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     /**
-     * After a late wake-up, timers wait for this many turns of the event loop without a packet. One
-     * is not enough: a TCP connection is accepted first, and read in the next turn.
+     * After a late wake-up, timers are deferred until this many event loop iterations in a row read
+     * no packet. One is too few: accepting and reading a TCP connection takes two.
      */
     private static final int EMPTY_TURNS = 3;
 
-    /** Maximum number of turns that timers wait. Enough to read a full socket buffer. */
+    /** Maximum event loop iterations to defer timers. Enough to read a full socket buffer. */
     private static final int MAX_READING_TURNS = 128;
 
-    /** Minimum time from an exception to the next wake-up. Limits the CPU load if it repeats. */
+    /** Minimum wake-up delay after an exception, so repeated failures cannot cause a busy loop. */
     private static final long FAILURE_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final EventLoop loop;
@@ -85,7 +85,7 @@ public final class ProtocolDriver implements TransportListener {
         this.owner = owner;
     }
 
-    /** Starts the protocol and begins to receive packets. Any thread. */
+    /** Starts the protocol and begins to receive packets. Thread-safe. */
     public void start() {
         command(
                 now -> {
@@ -96,7 +96,7 @@ public final class ProtocolDriver implements TransportListener {
 
     /**
      * Runs a command on the event loop with the current {@link System#nanoTime}. Does nothing if
-     * the event loop has ended. Any thread.
+     * the event loop has ended. Thread-safe.
      */
     public void command(LongConsumer command) {
         try {
@@ -106,7 +106,7 @@ public final class ProtocolDriver implements TransportListener {
         }
     }
 
-    /** Ignores all further input. Any thread. */
+    /** Stops the protocol, which then ignores packets, commands and timers. Thread-safe. */
     public void stop() {
         command(
                 now -> {
@@ -167,8 +167,8 @@ public final class ProtocolDriver implements TransportListener {
     }
 
     /**
-     * Shows changes to the application before replies are sent: a reply tells the other node that
-     * this application sees the changes.
+     * Publishes changes to the application, then flushes replies. The order matters: peers treat a
+     * reply as confirmation that the application sees the changes.
      */
     private void endTurn() {
         isTurnOpen = false;
@@ -217,7 +217,7 @@ public final class ProtocolDriver implements TransportListener {
         if (isLate && emptyTurns < EMPTY_TURNS && readingTurns < MAX_READING_TURNS) {
             emptyTurns++;
             readingTurns++;
-            // A delay of 0 would run in this turn. The next turn reads the sockets first.
+            // A 1 ns delay lets the event loop read the sockets first; a delay of 0 would not.
             nextWakeUp = loop.schedule(this::wakeUp, 1, TimeUnit.NANOSECONDS);
             return;
         }

@@ -30,7 +30,7 @@ public final class SocketTransport implements Transport {
     /** Maximum size of a UDP packet. Larger ones are dropped. */
     static final int MAX_UDP_BYTES = 1500;
 
-    /** Space for one received packet: more than the maximum, so that a larger one is noticed. */
+    /** Receive buffer size. Exceeds {@link #MAX_UDP_BYTES} so oversized packets can be detected. */
     private static final int BUFFER_BYTES = 2048;
 
     /**
@@ -43,8 +43,8 @@ public final class SocketTransport implements Transport {
     private static final int SOCKET_BUFFER_BYTES = 1 << 20;
 
     /**
-     * Limits of the bytes that wait to be sent. Above the second value, packets are dropped until
-     * the number is below the first.
+     * Low and high water marks of the UDP send queue. Above the high mark, packets are dropped
+     * until the queue falls below the low mark.
      */
     private static final WriteBufferWaterMark WAITING_BYTES =
             new WriteBufferWaterMark(256 * 1024, 512 * 1024);

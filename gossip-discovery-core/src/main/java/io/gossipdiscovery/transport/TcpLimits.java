@@ -3,8 +3,8 @@ package io.gossipdiscovery.transport;
 import java.time.Duration;
 
 /**
- * Limits of TCP. At a limit for connections from others, a new one replaces the one that has been
- * idle longest. Other connections beyond a limit are closed or not opened.
+ * TCP timeouts and connection limits. At an inbound limit, a new connection evicts the one that has
+ * been idle longest. At the other limits, new connections are closed or not opened.
  *
  * @param frameTimeout maximum time to send or receive a packet. Default 5 s
  * @param connectTimeout maximum time to connect. Default 2 s

@@ -63,7 +63,7 @@ final class TcpTransport {
     private final EventLoopThread eventLoop;
     private final TcpLimits limits;
 
-    /** The connections from others. The one that has been idle longest is the first. */
+    /** Inbound connections, least recently active first. */
     private final Set<InboundConnection> inbound = new LinkedHashSet<>();
 
     private int inboundLifelines;
@@ -129,9 +129,8 @@ final class TcpTransport {
     }
 
     /**
-     * Counts an inbound connection until {@link #release}. At a limit, closes the connection that
-     * has been idle longest, so that idle connections cannot keep others out. Returns false if all
-     * are being answered.
+     * Tracks an inbound connection until {@link #release}. At a connection limit, evicts the
+     * longest-idle connection whose packet is incomplete. Returns false if there is none to evict.
      */
     boolean acquire(InboundConnection connection) {
         long fromHost = inbound.stream().filter(connection::isFromSameHost).count();
@@ -150,7 +149,7 @@ final class TcpTransport {
         return inbound.add(connection);
     }
 
-    /** Moves a connection to the end of the list, because it is not idle. */
+    /** Marks a connection as most recently active, so it is evicted last. */
     void dataReceived(InboundConnection connection) {
         if (inbound.remove(connection)) {
             inbound.add(connection);

@@ -7,10 +7,12 @@ import io.gossipdiscovery.swim.message.TransportKind;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** Receives what arrives, on the event loop. Buffers are valid only during the call. */
+/**
+ * Receives packets and connection events on the event loop. Buffers are valid only during the call.
+ */
 public interface TransportListener {
     /**
-     * Handles a packet. Returns false if it cannot be decrypted. Its connection must then close.
+     * Handles a packet. Returns false if decryption fails; the caller then closes the connection.
      */
     boolean packetReceived(TransportKind transport, Address from, ByteBuffer packet);
 

@@ -6,7 +6,7 @@ import io.gossipdiscovery.model.NodeId;
  * An event that an application has published to all members.
  *
  * @param publisher the node that published it
- * @param number counts the events of the publisher, from 1
+ * @param number sequence number per publisher, starting at 1
  * @param name tells subscribers what the event is about, such as {@code cache.clear}
  * @param payload must not be changed
  */

@@ -39,7 +39,7 @@ public final class ApplicationMessages {
         receiver.memberChanged(change);
     }
 
-    /** Handles a message, if it is one between applications. */
+    /** Handles event, question and answer messages. Ignores all other types. */
     public void handle(Packet packet) {
         Message message = packet.message();
         if (message instanceof Message.Events events) {

@@ -18,14 +18,14 @@ import java.util.concurrent.TimeUnit;
 /**
  * Receives the events of other members, each once and in order. Reports those that are lost.
  *
- * <p>If a publisher ends, some members may not have its last events. One member that has them then
- * tells all others, by an event of its own.
+ * <p>If a publisher dies or leaves, some members may miss its last events. Another member then
+ * publishes a {@link Message.PublisherEnded}, so that they can detect the loss.
  */
 final class EventReceiver {
     /** Maximum number of publishers that this node remembers, including those that have ended. */
     static final int MAX_PUBLISHERS = MemberList.CAPACITY;
 
-    /** After the end of a publisher, wait this long before telling others about its events. */
+    /** Minimum delay before announcing the last event number of a publisher that has ended. */
     private static final long MIN_DELAY_NANOS = 1_000_000_000L;
 
     private static final long MAX_DELAY_NANOS = 3_000_000_000L;
@@ -53,7 +53,7 @@ final class EventReceiver {
     void handleEvents(Packet packet, Message.Events events) {
         NodeId from = packet.sender();
         if (members.getLive(from) == null) {
-            return; // others may have been told already which events it had published
+            return; // the sender's last event number may already have been announced
         }
         Feed feed = feeds.get(from);
         if (feed == null && events.start() > 0) {
@@ -76,8 +76,7 @@ final class EventReceiver {
         }
         if (events.mustConfirm()) {
             long next = feed == null ? 0 : feed.next;
-            // Rounded up, so that this node never seems to have started after an event that it
-            // needs.
+            // Round the uptime up, so that the publisher skips no event since this node started.
             long ageMillis = ageMillis(0) + 1;
             sender.reply(packet, new Message.EventRequest(next, ageMillis));
         }
@@ -108,7 +107,7 @@ final class EventReceiver {
         skipTo(ended.latest() + 1, ended.publisher(), feed);
     }
 
-    /** Reports all events before a number as lost, if this node does not have them. */
+    /** Advances the feed to {@code number} and reports the skipped events as lost. */
     private void skipTo(long number, NodeId from, Feed feed) {
         if (feed.next < number) {
             EventsLost lost = new EventsLost(from, feed.next, number - 1);
@@ -117,7 +116,7 @@ final class EventReceiver {
         }
     }
 
-    /** After the end of a publisher, tells all others which events it had published. */
+    /** If a publisher died, left or restarted, schedules announcing its last event number. */
     void memberChanged(MemberChange change) {
         Member before = change.before();
         Member after = change.after();
@@ -134,26 +133,26 @@ final class EventReceiver {
     private void reportEnd(NodeId ended) {
         Feed feed = feeds.get(ended);
         if (feed == null || feed.next - 1 <= feed.reported || members.getLive(ended) != null) {
-            return; // another member was faster, or the publisher is back
+            return; // already announced, or the publisher is back
         }
         feed.reported = feed.next - 1;
         publisher.publish(
                 new Message.PublisherEnded(ended, feed.reported, ageMillis(feed.receivedNanos)));
     }
 
-    /** Returns the time since a moment, or since the start of this node for 0. */
+    /** Returns the milliseconds since {@code sinceNanos}. For 0, this is the node's uptime. */
     private long ageMillis(long sinceNanos) {
         return TimeUnit.NANOSECONDS.toMillis(context.timers().elapsedNanos() - sinceNanos);
     }
 
-    /** What this node has of the events of one publisher. */
+    /** Receive state for the events of one publisher. */
     private static final class Feed {
         /** Number of the next event that this node needs. */
         private long next;
 
         private long receivedNanos;
 
-        /** After the publisher has ended: all members are told about its events up to this one. */
+        /** Highest event number announced in a {@link Message.PublisherEnded}. */
         private long reported;
 
         private Feed(long next) {

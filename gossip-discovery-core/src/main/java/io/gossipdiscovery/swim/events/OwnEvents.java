@@ -20,7 +20,7 @@ final class OwnEvents {
     private long latest;
     private long bytes;
 
-    /** When the last event that was dropped had been published. */
+    /** Publication time of the most recently dropped event. */
     private long droppedNanos = Timers.NEVER;
 
     /** Adds an event and returns its number. */
@@ -47,14 +47,12 @@ final class OwnEvents {
         return latest;
     }
 
-    /** Returns the number of the oldest event that is still here, or of the next one. */
+    /** Returns the number of the oldest stored event, or the next number if none is stored. */
     long oldest() {
         return entries.isEmpty() ? latest + 1 : entries.firstKey();
     }
 
-    /**
-     * Returns the number of the first event since a time. If it may have been dropped, returns 1.
-     */
+    /** Returns the first event number since {@code nanos}, or 1 if that event may be dropped. */
     long firstSince(long nanos) {
         if (droppedNanos >= nanos) {
             return 1;

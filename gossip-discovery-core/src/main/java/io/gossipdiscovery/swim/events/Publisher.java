@@ -22,28 +22,27 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sends the events of this node to all live members. Each member confirms what it has. Until then,
- * this node asks it again and again, and repeats what it misses. If all members have all events,
- * nothing is sent.
+ * Sends the events of this node to all live members. Polls each member and resends missing events
+ * until the member has confirmed them all. If all members have all events, nothing is sent.
  */
 final class Publisher {
-    /** Maximum number of packets at once, so that they fit into the socket's buffer. */
+    /** Maximum number of packets per round, so that they fit into the socket's buffer. */
     private static final int PACKETS_PER_ROUND = 64;
 
     private static final long ROUND_NANOS = 1_000_000;
 
-    /** Time for a member to confirm. Doubled after each question without progress. */
+    /** Timeout for a confirmation. Doubles with each poll that confirms no new event. */
     private static final long CONFIRM_NANOS = 100_000_000;
 
     private static final int MAX_BACKOFF = 4;
 
-    /** After this many events that a member has not confirmed, it gets no further ones. */
+    /** Maximum number of unconfirmed events per member. At the limit, sending pauses. */
     private static final int MAX_UNCONFIRMED = 256;
 
-    /** If a member lacks more events than this, they travel by TCP, many in a packet. */
+    /** If a member lacks more events than this, they are sent in batches by TCP. */
     private static final int MAX_BY_UDP = 64;
 
-    /** Maximum size of the events in a TCP packet, unless it has only one. */
+    /** Maximum bytes of events in a TCP packet. A single event may exceed this. */
     private static final int TCP_ROOM = 128 * 1024;
 
     /** Maximum number of bytes that this node sends in events per second. */
@@ -94,7 +93,7 @@ final class Publisher {
         }
     }
 
-    /** Others take this node for a new process now. They do not know which events they have. */
+    /** Resets delivery after a generation change: members now see a new publisher. */
     private void startAgain() {
         events.dropAll(context.timers().elapsedNanos());
         for (MemberState member : members.live()) {
@@ -103,7 +102,7 @@ final class Publisher {
         startRoundWithin(0);
     }
 
-    /** A member confirms what it has, and asks for the rest. */
+    /** Records which events a member has confirmed, and schedules sending the rest. */
     void handleRequest(Packet packet, Message.EventRequest request) {
         Receiver receiver = receivers.get(packet.sender());
         if (receiver == null || request.next() > events.latest() + 1) {
@@ -122,7 +121,7 @@ final class Publisher {
             receiver.questions = 0;
         }
         if (receiver.isAsked || receiver.sent < receiver.next) {
-            receiver.sent = receiver.next - 1; // sends the rest again
+            receiver.sent = receiver.next - 1; // resend the unconfirmed events
             receiver.isAsked = false;
         }
         receiver.usesTcp = packet.transport() == TransportKind.TCP;
@@ -147,7 +146,7 @@ final class Publisher {
         for (MemberState member : members.live()) {
             Receiver receiver = receivers.get(member.id());
             if (receiver == null || receiver.next > events.latest()) {
-                continue; // it has everything
+                continue; // nothing to send to this member
             }
             if (packets == PACKETS_PER_ROUND || byteLimit.waitNanos(1) > 0) {
                 nextRoundNanos = context.now() + ROUND_NANOS;
@@ -169,7 +168,7 @@ final class Publisher {
         }
     }
 
-    /** Asks a member which events it has. Then {@link #handleRequest} sends the others again. */
+    /** Polls a member for a confirmation. Its reply triggers a resend of missing events. */
     private void ask(NodeId to, Receiver receiver) {
         receiver.questions++;
         receiver.isAsked = true;
@@ -178,7 +177,7 @@ final class Publisher {
         send(isTcp, to, receiver, events.latest() + 1, true, List.of());
     }
 
-    /** Sends the next events to a member. If it has confirmed all earlier ones, it replies. */
+    /** Sends the next events to a member. Requests a confirmation unless one is pending. */
     private void sendNext(NodeId to, Receiver receiver) {
         boolean mustConfirm = !receiver.isWaiting();
         long first = Math.max(receiver.sent + 1, events.oldest());
@@ -212,7 +211,7 @@ final class Publisher {
         byteLimit.spend(sender.sendAlone(transport, to, message));
     }
 
-    /** What a live member has of the events of this node. */
+    /** Delivery state of this node's events for one live member. */
     private final class Receiver {
         private final long addedNanos = context.timers().elapsedNanos();
 
@@ -227,10 +226,10 @@ final class Publisher {
 
         private boolean isAsked;
 
-        /** Number of questions since the member last confirmed an event. */
+        /** Number of polls since the member last confirmed an event. */
         private int questions;
 
-        /** When to ask the member, if it does not confirm. */
+        /** When to poll the member if no confirmation has arrived. */
         private long questionNanos;
 
         /** Whether the last reply came by TCP. */

@@ -23,12 +23,12 @@ import java.util.Set;
 
 /** Asks members questions until they answer, and answers the questions of others. */
 public final class Questions {
-    /** Maximum number of packets at once, so that they fit into the socket's buffer. */
+    /** Maximum number of packets per round, so that they fit into the socket's buffer. */
     private static final int PACKETS_PER_ROUND = 64;
 
     private static final long ROUND_NANOS = 1_000_000;
 
-    /** Time for the members to answer. Doubled each time. */
+    /** Delay before an unanswered question is resent. Doubles with each retry. */
     private static final long RETRY_NANOS = 200_000_000;
 
     private static final int MAX_BACKOFF = 4;
@@ -111,7 +111,7 @@ public final class Questions {
         if (answer != null) {
             send(packet.transport() == TransportKind.TCP, packet.sender(), answer);
         } else if (!received.containsKey(key)) {
-            received.put(key, null); // until the application answers
+            received.put(key, null); // null until the application answers
             if (received.size() > MAX_RECEIVED) {
                 received.remove(received.keySet().iterator().next());
             }

@@ -30,18 +30,18 @@ public final class FailureDetector {
     static final int VERIFIERS = 10;
 
     /**
-     * Number of members that this node probes in each interval while it is isolated, or while some
-     * members may not exist. So it soon finds a member that answers, or removes the others.
+     * Number of probes per interval while this node is isolated or may have fake members. More
+     * probes find a reachable member, or remove the fake ones, sooner.
      */
     private static final int SEARCH_PROBES = 8;
 
     /**
-     * Number of additional probes, of members that have answered before, while some members may not
-     * exist. Otherwise, this node would notice real failures too late.
+     * Extra probes per interval while there may be fake members. They go to members that have
+     * answered before, so that real failures are still detected in time.
      */
     private static final int PROVEN_PROBES = 3;
 
-    /** Number of members to which this node repeats a suspicion that had no effect. */
+    /** Number of members to which an unconfirmed, unrefuted suspicion is resent. */
     private static final int REPEAT_RECEIVERS = 8;
 
     private final SwimContext context;
@@ -110,7 +110,7 @@ public final class FailureDetector {
             Suspicion suspicion = change.member().suspicion();
             if (suspicion != null) {
                 suspicionChanged(change.member(), suspicion, report);
-            } else { // the same packet has ended it
+            } else { // a later rumor in the same packet ended the suspicion
                 context.listeners().notify(l -> l.memberSuspected(report, 1, 0));
             }
         }
@@ -162,8 +162,8 @@ public final class FailureDetector {
     }
 
     /**
-     * Decides about a suspect that did not refute the suspicion in time. Declares it dead if a
-     * probe by this node failed, too. Otherwise, probes it and decides again later.
+     * Handles a suspicion timeout. Declares the suspect dead if a probe by this node failed, too.
+     * Otherwise, probes it and decides again later.
      */
     private void decide(MemberState suspect, Suspicion suspicion) {
         if (membership.localMember().isLeaving()) {

@@ -31,7 +31,7 @@ final class IndirectProbes {
         this.sender = sender;
     }
 
-    /** Pings the target. Only members may ask, and only about members. */
+    /** Pings the target. Rejects the request if the requester or the target is unknown. */
     void handleRequest(Packet packet, Message.PingRequest asked) {
         boolean isKnown =
                 members.getLive(packet.sender()) != null

@@ -22,7 +22,7 @@ final class Isolation {
     /** Number of failed probes in a row that make a node isolated. */
     private static final int FAILED_PROBES = 3;
 
-    /** In smaller clusters, a few failures say nothing about this node. */
+    /** Minimum cluster size for isolation. In a smaller one, all peers may really be dead. */
     private static final int MIN_CLUSTER_SIZE = 4;
 
     /** The isolation ends when more members than this, or over half of the ALIVE ones, answered. */
@@ -47,8 +47,8 @@ final class Isolation {
     }
 
     /**
-     * Whether this node is isolated, or may soon be: one more failed probe is enough, or several
-     * probes failed and none was answered since a time.
+     * Whether this node is isolated or close to it: one failed probe below the threshold, or
+     * several failed probes and no reply since {@code sinceNanos}.
      */
     boolean mayBeIsolated(long sinceNanos) {
         boolean isSilent = failedProbes + doubtfulProbes > 1 && !hasAnswerSince(sinceNanos);
@@ -68,7 +68,7 @@ final class Isolation {
 
     void probeFailed() {
         failedProbes++;
-        // Not after more failures: an isolation that timed out begins again only after an answer.
+        // Use ==, not >=: after a timeout, isolation must not restart until a probe succeeds.
         if (failedProbes == FAILED_PROBES
                 && members.clusterSize() >= MIN_CLUSTER_SIZE
                 && !isIsolated) {

@@ -30,13 +30,10 @@ final class Lifelines {
     /** Changes of the cluster are collected for this time before the neighbours are updated. */
     static final long UPDATE_DELAY_NANOS = 250_000_000L;
 
-    /**
-     * While the cluster grows, neighbours soon change again. An update then waits this long for
-     * each member.
-     */
+    /** Extra update delay per member while the cluster grows and neighbours keep changing. */
     private static final long GROWTH_DELAY_NANOS = 10_000_000L;
 
-    /** If an update has waited this long, further arrivals do not delay it. */
+    /** If an update has waited this long, new members no longer postpone it. */
     private static final long MAX_GROWTH_NANOS = 30_000_000_000L;
 
     /** Time until a broken lifeline is opened again, unless the cluster changes earlier. */
@@ -66,7 +63,7 @@ final class Lifelines {
         this.count = context.config().probe().lifelines();
     }
 
-    /** Updates the lifelines soon after a member came or went. */
+    /** Updates the lifelines soon after a member joined, left, died or restarted. */
     void memberChanged(MemberChange change) {
         if (count == 0 || !change.isArrivalOrDeparture()) {
             return;

@@ -3,9 +3,9 @@ package io.gossipdiscovery.swim.failuredetector;
 import io.gossipdiscovery.swim.runtime.SwimContext;
 
 /**
- * How healthy this node considers itself, as a score from 0 (healthy) upwards (Lifeguard IV-A). A
- * node that misses replies is more often slow itself than surrounded by dead members. The higher
- * the score, the longer it waits before it suspects others.
+ * How healthy this node considers itself, as a score from 0 (healthy) upwards (Lifeguard IV-A). If
+ * a node misses many replies, the likely cause is that it is slow itself. The higher the score, the
+ * longer it waits before it suspects others.
  */
 final class LocalHealth {
     private final SwimContext context;

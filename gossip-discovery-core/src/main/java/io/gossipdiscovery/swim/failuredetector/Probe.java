@@ -54,14 +54,14 @@ final class Probe {
         this.startNanos = startNanos;
     }
 
-    /** Whether this node has seen for itself that the target is no invented member. */
+    /** Whether the target has ever answered, or accepted or refused this probe's connection. */
     boolean targetExists() {
         return member.contact().hasAnswered
                 || tcp == TcpAnswer.ACCEPTED
                 || tcp == TcpAnswer.REFUSED;
     }
 
-    /** Whether other members got no reply either, and none that is still ALIVE owes an answer. */
+    /** Whether at least one helper sent a nack and every ALIVE helper has responded. */
     boolean isConfirmed() {
         return !nacks.isEmpty()
                 && silentHelpers.stream().noneMatch(h -> h.status() == MemberStatus.ALIVE);

@@ -16,7 +16,7 @@ import java.util.random.RandomGenerator;
  * within two rounds. New members get a random place in the current round (SWIM 4.3).
  */
 final class ProbeOrder {
-    /** At this length of the list, a new round starts. */
+    /** Maximum length of the probe list. At the limit, the list is rebuilt. */
     private static final int CAPACITY = 2 * MemberList.CAPACITY;
 
     private final MemberList members;
@@ -37,7 +37,7 @@ final class ProbeOrder {
         }
         boolean isNew = change.before() == null;
         if (round.size() >= CAPACITY) {
-            startRound(); // with this member
+            startRound(); // the new round includes this member
         } else if (isNew || !round.subList(next, round.size()).contains(member)) {
             round.add(next + random.nextInt(round.size() - next + 1), member);
         }

@@ -33,16 +33,16 @@ final class Prober {
     /** While many nodes start, they are slow to reply. Probes then wait this many times longer. */
     private static final int GROWTH_FACTOR = 8;
 
-    /** Refusals are always credible if at most this number of members refuse. */
+    /** Refused connections always count as evidence if at most this many members refuse. */
     private static final int MAX_REFUSALS = 2;
 
-    /** Refusals are always credible if at most this share of the live members (0 to 1) refuse. */
+    /** Refused connections always count as evidence up to this fraction of live members. */
     private static final double MAX_REFUSED_SHARE = 0.2;
 
-    /** Number of members that must have answered recently if many others refuse connections. */
+    /** If many members refuse connections, this many must answer for the refusals to count. */
     private static final int NEEDED_ANSWERS = 2;
 
-    /** Refused connections and answers count for this number of probe intervals. */
+    /** Refused connections and probe replies count as recent for this many probe intervals. */
     private static final int RECENT_INTERVALS = 2;
 
     private final SwimContext context;
@@ -55,7 +55,7 @@ final class Prober {
     private final Map<Long, Probe> bySequence = new HashMap<>();
     private final Map<NodeId, Probe> byTarget = new HashMap<>();
 
-    /** When a probe last failed whose target had never answered this node. */
+    /** Time of the last failed probe of a member that has never answered this node. */
     private long unprovenFailedNanos = Timers.NEVER;
 
     Prober(
@@ -116,7 +116,7 @@ final class Prober {
             askHelpers(probe);
         }
         if (probe.attempts == config.attempts()) {
-            pingByTcp(probe); // only now, because TCP needs more packets than UDP
+            pingByTcp(probe); // last attempt only: TCP needs more packets than UDP
         }
     }
 
@@ -173,9 +173,8 @@ final class Prober {
     }
 
     /**
-     * Whether a failed probe may be the fault of this node. If the target has never answered, it
-     * may not exist. Its failure then says nothing about this node if others answered meanwhile, or
-     * shortly before.
+     * Whether a failed probe may be the fault of this node. False if the target may not exist and
+     * other members answered during the probe or in the interval before it.
      */
     private boolean mayBeOwnFault(Probe probe) {
         return probe.targetExists()
@@ -183,8 +182,8 @@ final class Prober {
     }
 
     /**
-     * Whether a probe failed recently whose target had never answered this node. A faulty node may
-     * then have invented this member, and any number of others.
+     * Whether a member that has never answered recently failed a probe. If so, a faulty node may be
+     * gossiping fake members.
      */
     boolean someMembersMayNotExist() {
         long sinceNanos = context.now() - unprovenFailedNanos;
@@ -203,7 +202,7 @@ final class Prober {
         probe.member.contact().refusedNanos = Timers.NEVER;
         probe.member.contact().probeFailedNanos = Timers.NEVER;
         if (probe.tcp == TcpAnswer.REFUSED) {
-            // A firewall refuses connections. This proves nothing until one is accepted again.
+            // The member is alive, so a firewall refused. Ignore refusals until TCP works again.
             probe.member.contact().hasAcceptedTcp = false;
         }
         localHealth.improve();
@@ -221,8 +220,9 @@ final class Prober {
     }
 
     /**
-     * Declares a member dead because another process uses its address now. Only that process can
-     * know. An attacker may divert our ping to any other node, so other answers do not count.
+     * Declares a member dead because another process uses its address now. Accepts the reply only
+     * from a node with the probed address, because an attacker may redirect the ping to another
+     * node.
      */
     void handleReplaced(NodeId sender, Message.Replaced replaced) {
         Probe probe = bySequence.get(replaced.sequence());

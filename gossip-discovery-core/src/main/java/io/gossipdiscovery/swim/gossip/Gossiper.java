@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * Spreads news in rounds. Without news, there are no rounds. What happens in a round depends on the
- * mode:
+ * Spreads new rumors (news) in rounds. Without news, there are no rounds. What happens in a round
+ * depends on the mode:
  *
  * <ul>
  *   <li>Push sends the news to some random members, until it was sent often enough.
@@ -32,8 +32,8 @@ import java.util.List;
  */
 public final class Gossiper {
     /**
-     * Maximum number of members to which a node sends its own news at once. In larger clusters,
-     * half as many get the news and pass it on.
+     * Maximum number of members that get this node's own news directly. In larger clusters, half
+     * this number get it directly and gossip it to the rest.
      */
     static final int MAX_DIRECT = 128;
 
@@ -50,12 +50,12 @@ public final class Gossiper {
     private Timers.@Nullable Timer round;
     private boolean isLeaving;
 
-    /** The last view hash from another node differed from the own one, so there may be news. */
+    /** Whether the last view hash received differed from this node's hash. */
     private boolean hasDifferentView;
 
     /**
-     * Whether another node has had the same members as this one. Before, this node is new. If many
-     * nodes start together, each would otherwise send its news to all others.
+     * Whether a peer's view hash has ever matched this node's. Until then, the node skips {@link
+     * #announce}, so that nodes starting together do not flood each other.
      */
     private boolean hasJoined;
 
@@ -76,7 +76,7 @@ public final class Gossiper {
         }
         boolean isSelf = change.member() == members.self();
         if (!isSelf && members.isGrowing() && isArrival(change)) {
-            return; // gossip would send each member a dozen times, but a sync sends it once
+            return; // new members spread by sync, which sends far fewer copies than gossip
         }
         if (isSelf && change.cause() instanceof Rumor.Left left) {
             leave(left);
@@ -94,12 +94,12 @@ public final class Gossiper {
             if (hasJoined && isWithinLimit && (isSelf || isProof(news))) {
                 announce(news);
             } else if (news instanceof Rumor.Suspect && isReportedHere(news)) {
-                sender.sendGossip(change.member().id()); // so that it can refute this at once
+                sender.sendGossip(change.member().id()); // so the suspect can refute at once
             }
         }
     }
 
-    /** Whether a change brings a new process, or its first instances. */
+    /** Whether the change is a newly started process or a member's first instances. */
     private static boolean isArrival(MemberChange change) {
         Member before = change.before();
         return change.cause() instanceof Rumor.Metadata
@@ -107,7 +107,7 @@ public final class Gossiper {
                 : change.cause() instanceof Rumor.Alive alive && alive.incarnation() == 1;
     }
 
-    /** Whether this node itself found out that a process has ended. */
+    /** Whether the rumor is this node's own report of a refused connection. */
     private boolean isProof(Rumor news) {
         return isReportedHere(news)
                 && ((Rumor.StatusRumor) news).evidence() == FailureEvidence.CONNECTION_REFUSED;
@@ -119,9 +119,9 @@ public final class Gossiper {
     }
 
     /**
-     * Sends news to many members at once. If these are all members, they need not pass it on. Then
-     * each gets it twice, because a packet may be lost. If the first round of gossip reaches all
-     * members, that is the second time.
+     * Sends a rumor directly to many members. If all members get it, they do not gossip it, so it
+     * is sent twice in case of packet loss. If the fan-out covers all members, the next gossip
+     * round sends the second copy.
      */
     private void announce(Rumor news) {
         boolean isComplete = members.live().size() <= MAX_DIRECT;
@@ -146,7 +146,7 @@ public final class Gossiper {
     }
 
     /**
-     * Compares another node's {@link MemberList#viewHash} with the own one. In pull mode, starts
+     * Compares another node's {@link MemberList#viewHash} with this node's. In pull mode, starts
      * asking for news if they differ.
      */
     public void compareViews(long viewHash) {
@@ -161,7 +161,7 @@ public final class Gossiper {
         isLeaving = true;
         context.timers().cancel(round);
         sender.queue().clear();
-        sender.queue().add(left); // answers to others carry it, too
+        sender.queue().add(left); // also piggyback the leave message on replies
         List<MemberState> receivers = members.sample(MAX_DIRECT, any -> true);
         context.timers().schedule(0, "leave", () -> leaveRound(receivers, 0));
     }
@@ -200,7 +200,7 @@ public final class Gossiper {
             return;
         }
         isUrgent = false;
-        startRoundWithin(config.intervalNanos()); // first, so that gossip goes on if sending fails
+        startRoundWithin(config.intervalNanos()); // before sending, which may throw
         boolean isPullOnly = config.mode() == DisseminationMode.PULL;
         boolean mustPull = config.mode() != DisseminationMode.PUSH;
         for (MemberState member : members.sample(isPullOnly ? 1 : config.fanOut(), any -> true)) {

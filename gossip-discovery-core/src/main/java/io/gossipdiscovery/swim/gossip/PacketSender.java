@@ -114,7 +114,7 @@ public final class PacketSender {
         send(TransportKind.UDP, to.address(), udp);
     }
 
-    /** Pings an address where no member is known to be. {@link #introduce} answers it. */
+    /** Pings an address with no known live member. The receiver calls {@link #introduce}. */
     public void pingAddress(TransportKind transport, Address to) {
         PacketWriter packet = writer(transport);
         Message ping = new Message.Ping(context.random().nextLong(), members.viewHash());
@@ -123,8 +123,8 @@ public final class PacketSender {
     }
 
     /**
-     * Answers a ping to any process at this address. The answer names this process and asks the
-     * sender to do the same. It is short, because the request may be forged.
+     * Answers a ping addressed to {@link WireFormat#ANY_GENERATION} with a pull, which carries this
+     * node's id. The reply is small, because the source address may be spoofed.
      */
     public void introduce(Packet request) {
         NodeId to = request.sender();

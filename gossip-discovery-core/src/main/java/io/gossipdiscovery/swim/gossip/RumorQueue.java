@@ -54,8 +54,8 @@ final class RumorQueue {
     /**
      * Adds as many rumors to a packet as fit.
      *
-     * @param copies how often a rumor is sent if a newer one soon replaces it, such as a suspicion
-     * @param lastingCopies how often any other rumor is sent
+     * @param copies number of times to send a short-lived rumor (suspicion or refutation)
+     * @param lastingCopies number of times to send any other rumor
      * @param included member whose status rumor is in the packet already, or null. That rumor
      *     counts as sent
      */

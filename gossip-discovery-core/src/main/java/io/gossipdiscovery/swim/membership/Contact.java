@@ -5,13 +5,13 @@ import io.gossipdiscovery.swim.runtime.Timers;
 
 /**
  * What this node learned from its own contact with one process of a member. A restart clears it.
- * Written by the failure detector and by those who send packets.
+ * Written by the failure detector and by the code that sends and receives packets.
  */
 public final class Contact {
     /** The member has answered a probe. Its address is real, so it may receive large answers. */
     public boolean hasAnswered;
 
-    /** A TCP connection to the member worked. Only then does a refused connection mean anything. */
+    /** The member has accepted a TCP connection. If false, refused connections are ignored. */
     public boolean hasAcceptedTcp;
 
     /** When the member last answered a probe, or {@link Timers#NEVER}. */
@@ -29,7 +29,7 @@ public final class Contact {
     private final Traffic udp = new Traffic();
     private final Traffic tcp = new Traffic();
 
-    /** Shows whether packets arrive, for read-only clients. */
+    /** Packet timestamps for one transport, reported to read-only clients. */
     public static final class Traffic {
         /** When this node sent a ping that was not answered, or {@link Timers#NEVER}. */
         public long unansweredNanos = Timers.NEVER;

@@ -9,16 +9,16 @@ import io.gossipdiscovery.swim.runtime.TokenBucket;
  * lifelines later. To a new node, any cluster of more than ten members seems to grow at first.
  */
 final class Growth {
-    /** The cluster grows if more members than this arrive within a second. */
+    /** The cluster counts as growing if more members than this join per second. */
     private static final int ARRIVALS_PER_SECOND = 10;
 
-    /** The cluster counts as growing for at least this time after such an arrival. */
+    /** Minimum time that the cluster counts as growing after a burst of joins. */
     private static final long MIN_NANOS = 3_000_000_000L;
 
-    /** Additional time for each member, because larger clusters need longer to agree. */
+    /** Added to {@link #MIN_NANOS} per member, because larger clusters need longer to agree. */
     private static final long NANOS_PER_MEMBER = 10_000_000L;
 
-    /** The cluster counts as growing for at most this time after such an arrival. */
+    /** Maximum time that the cluster counts as growing after a burst of joins. */
     private static final long MAX_NANOS = 30_000_000_000L;
 
     private final Timers timers;

@@ -20,10 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/**
- * What this node says about itself: that it is alive, what it serves, and that it leaves. Refutes
- * wrong rumors about this node.
- */
+/** Publishes this node's own status and metadata. Refutes wrong rumors about this node. */
 public final class LocalMember {
     /** Maximum number of metadata changes sent per second, on average. */
     static final double CHANGES_PER_SECOND = 2.5;
@@ -31,7 +28,7 @@ public final class LocalMember {
     /** Number of metadata changes that may be sent without a pause, for example at startup. */
     static final int CHANGE_BURST = 4;
 
-    /** Like {@link #CHANGE_BURST}, if callers must stop calling an instance after the change. */
+    /** Burst limit for urgent metadata changes, after which an instance is no longer UP. */
     static final int URGENT_CHANGE_BURST = 32;
 
     /**
@@ -106,7 +103,7 @@ public final class LocalMember {
         return self.metadataVersion() + (pendingInstances == null ? 0 : 1);
     }
 
-    /** Tells all that this node leaves. */
+    /** Sets this node's status to LEFT and gossips it. */
     public void leave() {
         if (!isLeaving()) {
             Rumor.Left left = new Rumor.Left(self.id, self.incarnation, 0);
@@ -121,7 +118,7 @@ public final class LocalMember {
         }
     }
 
-    /** Refutes a rumor that calls this node suspect, dead or gone. */
+    /** Refutes a rumor that this node is SUSPECT, DEAD or LEFT. */
     public void merge(Rumor.StatusRumor rumor) {
         if (rumor.about().generation() > self.id.generation()) {
             takeGenerationAbove(rumor.about().generation());
@@ -176,14 +173,14 @@ public final class LocalMember {
         members.update(self, alive, true, () -> self.incarnation = incarnation);
     }
 
-    /** Whether a process can take a higher generation than this one, to refute rumors about it. */
+    /** Whether a higher generation is still available to refute rumors about the given one. */
     static boolean canBeExceeded(long generation) {
         return generation <= NodeId.MAX_GENERATION - MAX_GENERATION_STEP;
     }
 
     /**
      * Takes a higher generation at most once per probe interval, so that two processes at one
-     * address do not outbid each other in a fast loop.
+     * address do not raise their generations in a tight loop.
      */
     private void startGeneration(long above) {
         long pauseNanos = context.now() - generationChangedNanos;

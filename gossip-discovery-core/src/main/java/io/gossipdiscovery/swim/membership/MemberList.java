@@ -42,10 +42,7 @@ public final class MemberList {
     private final MemberState self;
     private long viewHash;
 
-    /**
-     * A snapshot of each member, so that a change need not visit them all. Empty after a member was
-     * added or removed.
-     */
+    /** Cached snapshots, updated in place. Cleared when a member is added or removed. */
     private final List<Member> snapshots = new ArrayList<>();
 
     /** Creates an empty list. {@link LocalMember#start} adds this node. */
@@ -142,7 +139,7 @@ public final class MemberList {
         changes.add(new MemberChange(member, null, member.snapshot(), cause, mustGossip));
     }
 
-    /** Changes a member and records that. */
+    /** Applies a change to a member and queues a {@link MemberChange}. */
     void update(MemberState member, @Nullable Rumor cause, boolean mustGossip, Runnable change) {
         Member before = member.snapshot();
         viewHash -= member.hash();

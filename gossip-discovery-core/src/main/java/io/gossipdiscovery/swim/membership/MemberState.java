@@ -35,7 +35,7 @@ public final class MemberState {
     /** Removes a DEAD or LEFT member from the list when it fires. */
     Timers.@Nullable Timer forgetTimer;
 
-    /** Counts recent returns. Null if there were none, or if {@code flapLimit} is 0. */
+    /** Counts recent comebacks and restarts. Null if none, or if {@code flapLimit} is 0. */
     @Nullable FlapPenalty flapPenalty;
 
     /** Index in {@link MemberList#live}, or -1 if the member is not in that list. */
@@ -44,17 +44,17 @@ public final class MemberState {
     /** Index in {@link MemberList#snapshots}. */
     int snapshotIndex;
 
-    /** The latest metadata, if there was no room for it, otherwise null. */
+    /** Version and size of the latest metadata if the memory limit rejected it, else null. */
     MetadataLimit.@Nullable Refused refused;
 
-    /** The result of {@link #snapshot}, or null after a change. */
+    /** Cached result of {@link #snapshot}, or null after a change. */
     @Nullable Member snapshot;
 
     private @Nullable NodeMetadata metadata;
     private byte[] encodedMetadata = {};
     private int countedMetadataBytes;
 
-    /** Created when it is needed, because a node rarely meets most members of a large cluster. */
+    /** Created lazily, because a node rarely contacts most members of a large cluster. */
     private @Nullable Contact contact;
 
     MemberState(NodeId id, MemberStatus status, long incarnation) {
@@ -97,7 +97,7 @@ public final class MemberState {
         return contact;
     }
 
-    /** What the member says about itself, or null if this node has not received it yet. */
+    /** The member's labels and instances, or null if this node has not received it yet. */
     public @Nullable NodeMetadata metadata() {
         return metadata;
     }
@@ -123,7 +123,7 @@ public final class MemberState {
         return countedMetadataBytes;
     }
 
-    /** The metadata as a rumor, byte for byte as the member wrote it. It must be known. */
+    /** Returns the metadata as a rumor, in its original encoding. Throws if there is none. */
     public Rumor.Metadata metadataRumor() {
         long version = Objects.requireNonNull(metadata, "no metadata").version();
         return new Rumor.Metadata(id, version, encodedMetadata);

@@ -18,16 +18,15 @@ import java.util.List;
 
 /**
  * Merges rumors about members. The rumor with the higher generation, then incarnation, then status
- * wins (SWIM 4.2). Nothing else changes what this node thinks of another one. Rumors about this
- * node itself go to {@link LocalMember}.
+ * wins (SWIM 4.2). Nothing else changes the state of another member. Rumors about this node itself
+ * go to {@link LocalMember}.
  */
 public final class Membership {
     static final long NANOS_PER_SECOND = 1_000_000_000L;
 
     /**
      * Seconds for which a dead member is remembered if its generation is irrefutable: so high that
-     * no process can take a higher one. A live process at its address is known again after this
-     * time.
+     * no process can take a higher one. A live process at its address can rejoin afterwards.
      */
     private static final long IRREFUTABLE_SECONDS = 10;
 
@@ -50,7 +49,6 @@ public final class Membership {
         return members;
     }
 
-    /** What this node says about itself. */
     public LocalMember localMember() {
         return localMember;
     }
@@ -75,7 +73,7 @@ public final class Membership {
             return;
         }
         if (isIrrefutable(received) && received.ageSeconds() >= IRREFUTABLE_SECONDS) {
-            return; // other nodes forget it now, too
+            return; // the rumor has expired
         }
         MemberState member = members.get(received.about().address());
         if (member == null) {
@@ -97,9 +95,9 @@ public final class Membership {
     }
 
     /**
-     * Whether a live member has not had time to refute that it is dead. Until then, it is only
-     * suspect, because the reporter itself may be faulty. A rumor that names two nodes whose
-     * connections were refused is proof, and never too early.
+     * Whether to treat a DEAD rumor as a suspicion, because the member has had no time to refute it
+     * and the reporter may be faulty. A rumor that names two nodes whose connections were refused
+     * is proof, and never too early.
      */
     private boolean isTooEarly(Rumor.Dead dead, MemberState member) {
         return member.isLive()
@@ -129,7 +127,6 @@ public final class Membership {
                 || member.suspicion != null && member.suspicion.isRefusedReporter(reporter);
     }
 
-    /** Merges the metadata of a member. */
     public void merge(Rumor.Metadata rumor, boolean mustGossip) {
         if (rumor.version() > WireFormat.MAX_COUNTER) {
             reject(rumor, Rejection.COUNTER_TOO_HIGH);
@@ -188,7 +185,7 @@ public final class Membership {
         return member != null && member.id.equals(id) ? member : null;
     }
 
-    /** Declares a member dead because of what this node found out itself. */
+    /** Declares a member dead based on this node's own probes. */
     public void declareDead(MemberState member, FailureEvidence evidence) {
         declareDead(member, members.self().id(), evidence, null);
     }
@@ -238,7 +235,7 @@ public final class Membership {
 
     private void add(Rumor.StatusRumor rumor, boolean mustGossip) {
         if (rumor.ageSeconds() >= config.forgetAfter().toSeconds()) {
-            return; // others forget it now, too; it must not circulate forever
+            return; // the rumor has expired and must not circulate forever
         }
         if (members.isFull() && !forgetOneDead()) {
             reject(rumor, Rejection.CAPACITY);
@@ -321,8 +318,8 @@ public final class Membership {
     }
 
     /**
-     * Whether to pass a rumor on. Rumors from {@link #findOrAdd} have incarnation 0, which no
-     * member chose. An irrefutable rumor could return to nodes that have already forgotten it.
+     * Whether to pass a rumor on. Incarnation 0 is only a local placeholder from {@link
+     * #findOrAdd}. An irrefutable rumor could return to nodes that have already forgotten it.
      */
     private static boolean isWorthGossiping(Rumor.StatusRumor rumor) {
         return rumor.incarnation() > 0 && !isIrrefutable(rumor);
@@ -365,8 +362,8 @@ public final class Membership {
     }
 
     /**
-     * Removes a DEAD or LEFT member to make room. Returns false if there is none that has never
-     * answered this node. Such a member may never have existed.
+     * Makes room by removing a DEAD or LEFT member that never answered this node and so may be
+     * fake. Returns false if there is none.
      */
     private boolean forgetOneDead() {
         if (members.all().size() == members.clusterSize()) {
@@ -381,7 +378,7 @@ public final class Membership {
     }
 
     private void forget(MemberState member) {
-        members.remove(member); // reports its last status, so this comes first
+        members.remove(member); // must run before endStatus, to report the last status
         endStatus(member);
         cancelFlapPenalty(member);
     }

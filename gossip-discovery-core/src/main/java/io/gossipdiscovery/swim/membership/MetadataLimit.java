@@ -18,7 +18,7 @@ final class MetadataLimit {
     /** Maximum memory for all larger metadata together. More is refused. */
     static final long MAX_BYTES = 64L << 20;
 
-    /** Memory for a byte of text: once as received, and up to twice as characters. */
+    /** Heap bytes per byte of text: one for the encoded form, up to two for the String. */
     private static final int BYTES_PER_TEXT_BYTE = 3;
 
     /** Memory for a label or metadata entry, without its text. */
@@ -27,7 +27,7 @@ final class MetadataLimit {
     /** Memory for an instance and its place in the catalog, without its text and metadata. */
     private static final int INSTANCE_BYTES = 750;
 
-    /** How often to look whether there is room for refused metadata now. */
+    /** Interval between checks whether refused metadata now fits. */
     private static final long RETRY_NANOS = 60_000_000_000L;
 
     /** Metadata that this node has received but not kept. */
@@ -73,7 +73,7 @@ final class MetadataLimit {
         return free;
     }
 
-    /** If such a member returns, this node requests its metadata again. */
+    /** Frees the large metadata of DEAD and LEFT members. It is fetched again if they return. */
     private void dropMetadataOfDeadMembers() {
         for (MemberState member : members.all()) {
             if (!member.isLive() && member.countedMetadataBytes() > 0) {

@@ -14,19 +14,19 @@ import java.util.List;
 /**
  * The reports that a member is suspect, and the time it has to refute them (Lifeguard IV-B).
  *
- * <p>A single reporter may itself be the sick node, so the timeout starts long. Each further
- * reporter shortens it, down to the minimum.
+ * <p>A single reporter may itself be faulty, so the timeout starts long. Each further reporter
+ * shortens it, down to the minimum.
  */
 public final class Suspicion {
-    /** Number of reporters with a refused connection that prove a process is gone. */
+    /** Number of nodes that must report a refused connection to prove a process has ended. */
     static final int REFUSALS_FOR_PROOF = 2;
 
     /** Fires when the time to refute is over. Set by the failure detector. */
     public Timers.@Nullable Timer timer;
 
     /**
-     * Whether callers should avoid the suspect. The reporter may be the sick node, so this becomes
-     * true only when a healthy suspect would have refuted the suspicion.
+     * Whether callers should avoid the suspect. The reporter may be faulty, so this is set only
+     * after a refused connection or after the suspect has had time to refute.
      */
     boolean isCredible;
 

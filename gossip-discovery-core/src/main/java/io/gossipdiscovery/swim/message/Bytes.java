@@ -32,7 +32,7 @@ import java.util.zip.CRC32C;
  * java.nio.BufferOverflowException} if the buffer is too small.
  */
 final class Bytes {
-    /** An argument for reading, if the value does not matter. */
+    /** Placeholder argument for read mode, where the value is ignored. */
     static final NodeId ANY_NODE = new NodeId(Address.v4(1, 1), 1);
 
     private final ByteBuffer buffer;
@@ -133,7 +133,7 @@ final class Bytes {
         return copy;
     }
 
-    /** The number of an event. There is always room for later events. */
+    /** An event number, at most {@link WireFormat#MAX_COUNTER} so that it cannot overflow. */
     long counter(long value) {
         return varint(value, WireFormat.MAX_COUNTER);
     }
@@ -162,7 +162,7 @@ final class Bytes {
         return array(value, buffer.remaining());
     }
 
-    /** The length plus 1 and the payload, or 0 for null. */
+    /** A nullable byte array, encoded as {@code length + 1} and the bytes, or as 0 for null. */
     byte @Nullable [] payload(byte @Nullable [] value) {
         byte[] payload = value == null ? new byte[0] : value;
         long sizePlusOne = varint(value == null ? 0 : value.length + 1, Limits.PAYLOAD_BYTES + 1);
@@ -183,8 +183,8 @@ final class Bytes {
     }
 
     /**
-     * A text of at most {@link Limits#NAME_BYTES}. Many members use the same names, so equal ones
-     * share their memory.
+     * A text of at most {@link Limits#NAME_BYTES}. Interned, because many members use the same
+     * names.
      */
     String name(String value) {
         return text(value, Limits.NAME_BYTES).intern();
@@ -202,7 +202,7 @@ final class Bytes {
     }
 
     /**
-     * The number of elements, then each of them.
+     * A list, encoded as its size followed by its elements.
      *
      * @param example the argument of {@code element} when reading
      * @param element writes or reads an element
@@ -210,7 +210,7 @@ final class Bytes {
     <T> List<T> list(List<T> value, T example, UnaryOperator<T> element) {
         List<T> copy = new ArrayList<>();
         long count = varint(value.size());
-        for (int i = 0; i < count; i++) { // a false count ends with the packet
+        for (int i = 0; i < count; i++) { // a forged count fails at the end of the packet
             copy.add(element.apply(isReading ? example : value.get(i)));
         }
         return copy;
@@ -250,7 +250,7 @@ final class Bytes {
         }
     }
 
-    /** Reads a length, and returns a reader for the next bytes of this number. */
+    /** Reads a length prefix and returns a reader for that many following bytes. */
     Bytes next(int maxBytes) {
         int length = (int) varint(0, maxBytes);
         ByteBuffer part = need(length).slice(buffer.position(), length);

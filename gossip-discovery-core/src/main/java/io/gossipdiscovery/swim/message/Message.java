@@ -17,7 +17,8 @@ import java.util.Objects;
  *
  * <pre>
  *   direct probe        A ── Ping(s) ──► T          T ── Ack(s) ──► A
- *   indirect probe      A ── PingRequest(s, T) ──► H ── Ping(s') ──► T ── Ack(s') ──► H ── Ack(s) ──► A
+ *   indirect probe      A ── PingRequest(s, T) ──► H ── Ping(s') ──► T
+ *                       T ── Ack(s') ──► H ── Ack(s) ──► A
  *                       if T does not reply to H:   H ── Nack(s) ──► A
  *   restarted member    A ── Ping(s) for the old generation of T ──► T    T ── Replaced(s) ──► A
  *   announcement        A ── Announcement ──► all members, if they are few
@@ -27,20 +28,22 @@ import java.util.Objects;
  *   large metadata      B ── MetadataVersion of T, in any packet ──► A
  *                       A ── MetadataRequest(T) ──► B    B ── Gossip with the metadata ──► A
  *   read-only client    C ── ViewRequest ──► A     A ── View with everything it knows ──► C
- *                       C ── ReportRequest(T) ──► A     A ── Report with what it remembers about T ──► C
- *   events              P ── Events ──► all members        A ── EventRequest(next) ──► P, confirms the earlier ones
+ *                       C ── ReportRequest(T) ──► A
+ *                       A ── Report with what it remembers about T ──► C
+ *   events              P ── Events ──► all members
+ *                       A ── EventRequest(next) ──► P, confirms the earlier ones
  *   question            A ── Question(s) ──► members       M ── Answer(s) ──► A
  *   wrong address       A cannot connect to an instance of T ── Unreachable(host, port) ──► T
  * </pre>
  */
 public sealed interface Message {
-    /** Writes the contents, or returns a message of this type with the contents that were read. */
+    /** Serializes this message or, in read mode, deserializes a new one of the same type. */
     default Message transfer(Bytes bytes) {
         return this;
     }
 
     /**
-     * Asks whether a node is there.
+     * Asks whether a node is alive.
      *
      * @param viewHash hash of all live members that the sender knows
      * @param heldVersion version of the receiver's metadata that the sender holds, 0 for none
@@ -146,7 +149,7 @@ public sealed interface Message {
      *
      * @param salt copied from the request
      * @param bucketBits binary logarithm of the number of buckets
-     * @param buckets the buckets of which this packet contains all members
+     * @param buckets the buckets whose members are all in this packet
      */
     record SyncReply(long salt, int bucketBits, BitSet buckets) implements Message {
         public SyncReply {
@@ -188,7 +191,7 @@ public sealed interface Message {
         }
     }
 
-    /** Asks for everything that a node knows. Sent by read-only clients, which are no members. */
+    /** Asks for everything that a node knows. Sent by read-only clients, which are not members. */
     record ViewRequest() implements Message {}
 
     /**
@@ -280,7 +283,7 @@ public sealed interface Message {
         }
     }
 
-    /** What a node tells all members in its sequence of events. */
+    /** An entry in a publisher's event stream. */
     sealed interface EventItem {}
 
     /** An event of the application. */
@@ -312,7 +315,7 @@ public sealed interface Message {
         }
     }
 
-    /** Asks the application of the receiver. */
+    /** A request to the receiver's application, which replies with an {@link Answer}. */
     record Question(long sequence, String name, byte[] payload) implements Message {
         public Question {
             Limits.checkMessage(name, payload);

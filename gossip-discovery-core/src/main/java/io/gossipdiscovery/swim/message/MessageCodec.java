@@ -15,7 +15,7 @@ import java.util.Map;
 
 /** Writes and reads message bodies: the bytes between the header of a packet and its rumors. */
 final class MessageCodec {
-    /** An example of each type of message, to read others like it. Its contents do not matter. */
+    /** A prototype for each message type, used for decoding. Its field values are ignored. */
     private static final Map<Byte, Message> EXAMPLES = new HashMap<>();
 
     private static final Map<Class<?>, Byte> TYPES = new HashMap<>();
@@ -95,7 +95,7 @@ final class MessageCodec {
                 transfer(bytes, traffic.sinceReceived()));
     }
 
-    /** Milliseconds plus 1, or 0 for null. */
+    /** Writes or reads a duration, encoded as milliseconds plus 1, or as 0 for null. */
     private static @Nullable Duration transfer(Bytes bytes, @Nullable Duration age) {
         long value = bytes.varint(age == null ? 0 : age.toMillis() + 1);
         return value == 0 ? null : Duration.ofMillis(value - 1);

@@ -9,7 +9,7 @@ import java.util.List;
  * A packet that was read: one message, and the rumors that travel with it.
  *
  * @param from the address it came from; behind NAT this differs from the sender's own address
- * @param sender the node that sent it, as it says itself
+ * @param sender the sender's id as stated in the header
  * @param targetGeneration the generation it is meant for, or {@link WireFormat#ANY_GENERATION}
  */
 public record Packet(

@@ -11,7 +11,7 @@ import java.nio.ByteBuffer;
 public final class PacketPrefix {
     private static final int BYTES = 16;
 
-    /** The content of an encrypted packet starts here, as the type replaces the last byte. */
+    /** Offset of the content to encrypt. The type is stored here, in the last prefix byte. */
     public static final int CONTENT_AT = BYTES - 1;
 
     private final long clusterTag;
@@ -27,7 +27,7 @@ public final class PacketPrefix {
         target[at] = packet.get(packet.position() + WireFormat.TYPE_AT);
     }
 
-    /** Adds the prefix to a packet that has only its content, from {@link #CONTENT_AT}. */
+    /** Rebuilds the prefix of a decrypted packet whose content starts at {@link #CONTENT_AT}. */
     public ByteBuffer restore(byte[] packet) {
         byte type = packet[CONTENT_AT];
         ByteBuffer bytes = ByteBuffer.wrap(packet);
@@ -37,9 +37,9 @@ public final class PacketPrefix {
     }
 
     /**
-     * Returns the address of the node that sent a packet, as it says itself.
+     * Returns the sender address stated in the packet header.
      *
-     * @throws InvalidPacketException if there is none
+     * @throws InvalidPacketException if the address is missing or invalid
      */
     public static Address sender(ByteBuffer packet) {
         return Bytes.from(packet.slice().position(BYTES)).address(Bytes.ANY_NODE.address());

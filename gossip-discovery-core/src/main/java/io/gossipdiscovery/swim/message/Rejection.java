@@ -2,7 +2,7 @@ package io.gossipdiscovery.swim.message;
 
 /** Why a packet was dropped. Each reason has a counter. */
 public enum Rejection {
-    /** Ends before it should. */
+    /** The packet ends in the middle of a field. */
     TRUNCATED,
     /** A TCP connection that sent nothing, such as a port check. */
     EMPTY,
@@ -11,21 +11,21 @@ public enum Rejection {
     /** Uses a version of the format that this node does not know. */
     VERSION,
     /**
-     * The checksum does not match: altered on the way. If the packet is encrypted, its cluster may
-     * have another name instead.
+     * The checksum does not match: the packet was altered in transit, or it is encrypted and
+     * belongs to a cluster with another name.
      */
     CORRUPT,
     /** Not encrypted, although this node accepts only encrypted packets. */
     NOT_ENCRYPTED,
     /** Encrypted with a key that this node does not have. */
     UNKNOWN_KEY,
-    /** Arrived before: somebody recorded an encrypted packet and sent it again. */
+    /** A duplicate or replay of an encrypted packet that was already received. */
     REPEATED,
     /** Belongs to another cluster. */
     CLUSTER,
     /** Has a message type that this node does not know. */
     TYPE,
-    /** Has a valid header, but its contents make no sense. */
+    /** Has a valid header, but its contents are invalid. */
     MALFORMED,
     /** Contains a counter above {@link WireFormat#MAX_COUNTER}. */
     COUNTER_TOO_HIGH,

@@ -14,7 +14,7 @@ public sealed interface Rumor {
     /** The member that the rumor is about. */
     NodeId about();
 
-    /** Writes the contents, or returns a rumor of this kind with the contents that were read. */
+    /** Serializes this rumor or, in read mode, deserializes a new one of the same kind. */
     Rumor transfer(Bytes bytes);
 
     /**
@@ -27,12 +27,12 @@ public sealed interface Rumor {
 
         MemberStatus status();
 
-        /** The node that reports a failure, or null if the member speaks about itself. */
+        /** The node that reports a failure, or null for ALIVE and LEFT. */
         default @Nullable NodeId reporter() {
             return null;
         }
 
-        /** What the reporter saw, or null if the member speaks about itself. */
+        /** The reporter's evidence of the failure, or null for ALIVE and LEFT. */
         default @Nullable FailureEvidence evidence() {
             return null;
         }
@@ -93,8 +93,8 @@ public sealed interface Rumor {
      * The member is dead: it did not refute a suspicion in time, or its process has provably ended.
      *
      * @param evidence what the reporter saw
-     * @param secondReporter another node that saw the same, or null. With two reporters, a receiver
-     *     accepts the rumor without a suspicion of its own
+     * @param secondReporter a second node whose connection was refused, or null. With two
+     *     reporters, a receiver accepts the rumor without a suspicion of its own
      */
     record Dead(
             NodeId about,

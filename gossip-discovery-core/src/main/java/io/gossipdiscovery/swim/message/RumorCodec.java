@@ -22,7 +22,7 @@ public final class RumorCodec {
     /** Maximum size of the kind and the length. */
     private static final int MAX_PREFIX_BYTES = 4;
 
-    /** An example of each kind, from kind 1 on. Its contents do not matter. */
+    /** Prototypes for decoding, indexed by {@code kind - 1}. Their field values are ignored. */
     private static final List<Rumor> EXAMPLES =
             List.of(
                     new Rumor.Alive(Bytes.ANY_NODE, 0),

@@ -3,11 +3,12 @@ package io.gossipdiscovery.swim.message;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The numbers of the wire format. Big-endian; each length stands before what it measures; {@code
- * varint} is unsigned LEB128. See {@code docs/reference/wire-format.md}.
+ * Constants of the wire format. Big-endian; lengths precede their data; {@code varint} is unsigned
+ * LEB128. See {@code docs/reference/wire-format.md}.
  *
  * <pre>
- * packet  = magic 2 · version 1 · type 1 · checksum 4 · cluster tag 8 · sender node · target generation 8 · body · rumor*
+ * packet  = magic 2 · version 1 · type 1 · checksum 4 · cluster tag 8 · sender node
+ *           · target generation 8 · body · rumor*
  * node    = address · generation 8
  * address = family 1 (4 or 6) · ip 4 or 16 · port 2
  * rumor   = kind 1 · length varint · content
@@ -58,7 +59,7 @@ public final class WireFormat {
         return mix(hash);
     }
 
-    /** Spreads each input bit over all output bits (variant 13 of the MurmurHash3 finisher). */
+    /** Spreads each input bit over all output bits (variant 13 of the MurmurHash3 finalizer). */
     public static long mix(long bits) {
         long z = (bits ^ bits >>> 30) * 0xbf58476d1ce4e5b9L;
         z = (z ^ z >>> 27) * 0x94d049bb133111ebL;

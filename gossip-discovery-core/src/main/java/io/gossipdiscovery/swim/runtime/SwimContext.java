@@ -7,7 +7,7 @@ import java.util.random.RandomGenerator;
 /**
  * The objects that all parts of the protocol share. Each node has one instance.
  *
- * @param timers the current time, and actions for later
+ * @param timers the current time, and scheduled actions
  * @param random the only source of randomness
  * @param outbox sends packets
  * @param listeners receive protocol events

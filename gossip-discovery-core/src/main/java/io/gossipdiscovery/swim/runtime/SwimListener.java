@@ -103,7 +103,7 @@ public interface SwimListener {
     /** This node can no longer get some events of a publisher. */
     default void eventsLost(EventsLost lost) {}
 
-    /** An application asks this one. The answer goes to {@code Swim.answer}. */
+    /** A question has arrived for this application. Reply with {@code Swim.answer}. */
     default void questionReceived(NodeId asker, Message.Question question) {}
 
     /**
@@ -113,7 +113,7 @@ public interface SwimListener {
      */
     default void answerReceived(long sequence, NodeId member, byte @Nullable [] payload) {}
 
-    /** All members have answered a question of this node, or its time is over. */
+    /** All members have answered a question of this node, or the question timed out. */
     default void questionEnded(long sequence, List<NodeId> missing) {}
 
     /** The leave message was sent often enough. The node can stop. */

@@ -69,8 +69,8 @@ public final class Timers {
 
     /**
      * Returns how much longer the machine counts as busy, because timers were late. Gossip and
-     * probes wait this long. Otherwise, late replies would cause suspicions, and their gossip more
-     * late replies.
+     * probes wait this long. Otherwise, late replies would cause suspicions, and gossiping those
+     * would add more load.
      */
     public long busyNanos() {
         return Math.max(0, busyUntilNanos - nowNanos);

@@ -1,8 +1,8 @@
 package io.gossipdiscovery.swim.runtime;
 
 /**
- * Limits a rate. Tokens come back steadily, up to a capacity. {@link #spend} never waits and may
- * overdraw the bucket. Callers that can wait call {@link #waitNanos} first.
+ * Limits a rate. Tokens refill at a constant rate, up to a capacity. {@link #spend} never waits and
+ * may overdraw the bucket. Callers that can wait call {@link #waitNanos} first.
  */
 public final class TokenBucket {
     private static final double NANOS_PER_SECOND = 1e9;

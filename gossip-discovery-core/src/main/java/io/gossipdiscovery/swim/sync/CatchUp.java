@@ -20,9 +20,7 @@ final class CatchUp {
     /** Number of rounds in one sync interval, in a small cluster. */
     private static final int ROUNDS_PER_INTERVAL = 8;
 
-    /**
-     * Above this cluster size, the pause between rounds grows, so that the load on a seed does not.
-     */
+    /** Above this cluster size, rounds become less frequent to keep the seed's load constant. */
     private static final int SMALL_CLUSTER = 64;
 
     /**
@@ -31,7 +29,7 @@ final class CatchUp {
      */
     private static final int MAX_ROUNDS = 80;
 
-    /** Maximum number of rounds after an equal view. More nodes may be about to start. */
+    /** Maximum number of rounds after view hashes match, in case more nodes are starting. */
     private static final int LAST_ROUNDS = 8;
 
     /**
@@ -114,9 +112,9 @@ final class CatchUp {
         }
         roundsLeft--;
         MemberState any = members.sample(1, member -> true).get(0);
-        // If the seed does not reply, this node may be unable to reach it.
+        // After several rounds without a reply, try a random member: the seed may be unreachable.
         MemberState partner = backoff == MAX_BACKOFF ? any : joiner.firstLiveSeed().orElse(any);
         asked = partner.id();
-        sender.askForHeldVersion(partner, false); // a ping that is no probe
+        sender.askForHeldVersion(partner, false); // a missing reply raises no suspicion
     }
 }

@@ -11,8 +11,8 @@ import java.util.List;
  * A {@link ViewDigest bucket} in which the sender of a sync request has another view.
  *
  * @param members the members to send
- * @param isWholeBucket false if the sender has all other members of the bucket, and lacks exactly
- *     these
+ * @param isWholeBucket true if {@code members} is the entire bucket, false if it contains only the
+ *     members that the requester lacks
  */
 record Difference(int bucket, List<MemberState> members, boolean isWholeBucket) {
 
@@ -36,7 +36,7 @@ record Difference(int bucket, List<MemberState> members, boolean isWholeBucket) 
     }
 
     /**
-     * Returns how many of the first members give the other node's hash, or -1 if no number does.
+     * Returns the length of the longest list prefix that hashes to {@code otherHash}, or -1.
      * Members are in the order of their arrival, and a node usually lacks only the latest ones.
      */
     private static int countKnown(List<MemberState> members, short otherHash, long salt) {

@@ -18,9 +18,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Looks for the rest of the cluster, for as long as the node runs. Without peers, it asks the seeds
- * for all they know. With peers, it now and then pings a seed or a dead member, because another
- * part of the cluster may be there. This heals partitions.
+ * Looks for the rest of the cluster, for as long as the node runs. Without peers, it pings the
+ * seeds, and a reply starts a sync. With peers, it periodically pings a seed or a dead member,
+ * because another part of the cluster may be there. This heals partitions.
  */
 public final class Joiner {
     /** Maximum number of seeds, and of former members, that are tried in one round. */

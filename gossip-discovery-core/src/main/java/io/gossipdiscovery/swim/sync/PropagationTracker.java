@@ -26,7 +26,7 @@ public final class PropagationTracker {
     /** Maximum number of waits at a time. Further ones end at once. */
     static final int MAX_WAITS = 1024;
 
-    /** Pause between two rounds of asking who holds our metadata. */
+    /** Pause between rounds of pings that ask members which metadata version they hold. */
     static final long ROUND_NANOS = 20_000_000L;
 
     /** A round asks an eighth of the members, but at least 16 and at most 64. */
@@ -35,10 +35,10 @@ public final class PropagationTracker {
     private static final int MIN_QUESTIONS = 16;
     private static final int MAX_QUESTIONS = 64;
 
-    /** After this many questions to one member, the pauses between questions get longer. */
+    /** Number of pings to one member before exponential backoff starts. */
     private static final int PROMPT_QUESTIONS = 8;
 
-    /** How often the pause between two questions is doubled at most. */
+    /** Maximum number of times that the pause between pings is doubled. */
     private static final int MAX_BACKOFF = 3;
 
     private final SwimContext context;
@@ -83,7 +83,7 @@ public final class PropagationTracker {
         }
     }
 
-    /** Ends all waits and reports what they reached. Called when this node leaves. */
+    /** Ends all waits and reports the visibility reached so far. Called when this node leaves. */
     public void stop() {
         List.copyOf(waits).forEach(this::end);
     }
@@ -121,7 +121,7 @@ public final class PropagationTracker {
             return;
         }
         startRoundIn(ROUND_NANOS);
-        // A version that is not sent yet cannot be held by anybody.
+        // Members cannot hold a version that the rate limit still delays.
         long version =
                 Math.min(
                         waits.stream().mapToLong(Wait::neededVersion).max().orElse(0),
@@ -137,8 +137,8 @@ public final class PropagationTracker {
 
     private void ask(MemberState member) {
         Holder holder = holder(member.id());
-        // Announce large metadata only with the second question. Otherwise, all members would fetch
-        // it from this node instead of from each other.
+        // Announce large metadata from the second ping on. Otherwise, all members would fetch it
+        // from this node instead of from each other.
         boolean isSmall = members.self().metadataBytes() <= sender.udpRoom();
         sender.askForHeldVersion(member, holder.questions > 0 || isSmall);
         holder.questions++;
@@ -204,13 +204,13 @@ public final class PropagationTracker {
             this.version = version;
         }
 
-        /** The version to wait for. Falls if a change is undone or this node gets a new id. */
+        /** The version to wait for. Decreases if a change is undone or this node gets a new id. */
         private long neededVersion() {
             return Math.min(version, membership.localMember().latestVersion());
         }
     }
 
-    /** The version of this node's metadata that a member holds, and the questions sent to it. */
+    /** The version of this node's metadata that a member holds, and the pings sent to it. */
     private static final class Holder {
         private long version;
         private int questions;

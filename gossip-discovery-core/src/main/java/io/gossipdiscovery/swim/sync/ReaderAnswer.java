@@ -61,7 +61,7 @@ public final class ReaderAnswer {
     }
 
     /**
-     * Returns this node's contact with others.
+     * Returns a report of each member's status and latest UDP and TCP traffic with this node.
      *
      * @param about the member to report, or null for all without their history
      * @param history returns what happened to a member

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * differ for longer than news needs to spread, one node asks the other for exactly what differs.
  */
 public final class Sync {
-    /** Each fruitless sync doubles the pause before the next one, up to this many times. */
+    /** Each sync that changes nothing doubles the pause between syncs, up to this many times. */
     private static final int MAX_BACKOFF = 5;
 
     /** Sync after this many intervals without an equal view, even while news keeps arriving. */
@@ -66,24 +66,23 @@ public final class Sync {
         this.propagation = new PropagationTracker(context, membership, sender);
     }
 
-    /** Finds out who has this node's latest metadata. */
     public PropagationTracker propagation() {
         return propagation;
     }
 
-    /** When another member last had an equal view. */
+    /** When a member's view hash last matched this node's. */
     public long lastEqualViewNanos() {
         return lastEqualViewNanos;
     }
 
-    /** Whether this node is new, or many others are. Then syncs bring what others know already. */
+    /** Whether this node or many others just joined. If so, sync replies are not gossiped. */
     public boolean isCatchingUp() {
         return catchUp.isRunning();
     }
 
     /**
-     * Starts a sync with the sender of a packet if it is unknown or has restarted. A sender whose
-     * status rumor was in the packet is known already.
+     * Adds an unknown sender as a member, and syncs with an unknown or restarted sender if a sync
+     * is allowed now. Starts {@link CatchUp} on first contact and while the cluster grows.
      */
     public void addSender(Packet packet) {
         NodeId node = packet.sender();
@@ -95,9 +94,9 @@ public final class Sync {
             return;
         }
         boolean isAlone = members.live().isEmpty();
-        // A seed answers the first ping with a pull, but becomes a member only with its sync reply.
-        // Otherwise, all new nodes would probe a busy seed and declare it dead. If no path brings
-        // that reply, probes must find out why.
+        // A seed answers the first ping with a pull. Do not add it until its sync reply arrives, or
+        // all new nodes would probe a busy seed and declare it dead. If syncs failed on every
+        // transport, add it anyway, so that probes can diagnose the failure.
         boolean waitsForReply =
                 isAlone
                         && packet.message() instanceof Message.Pull
@@ -131,7 +130,7 @@ public final class Sync {
             return;
         }
         if (membership.lastChangeNanos() > startedNanos) {
-            fruitlessSyncs = 0; // we have learned something since, perhaps by the last sync
+            fruitlessSyncs = 0; // the view has changed since the last sync started
             attempts = 0;
         }
         if (mustCatchUp) {
@@ -142,7 +141,7 @@ public final class Sync {
     }
 
     private void startOrCompareLater(NodeId node) {
-        long busyNanos = context.timers().busyNanos(); // gossip takes longer by this time
+        long busyNanos = context.timers().busyNanos(); // extra gossip delay under load
         boolean isQuiet =
                 context.now() - membership.lastChangeNanos() >= config.quietNanos() + busyNanos;
         boolean isOverdue =
@@ -185,7 +184,7 @@ public final class Sync {
         if (membership.localMember().isLeaving()) {
             return;
         }
-        // A random part, so that nodes do not sync in step.
+        // Add jitter, so that nodes do not all sync at the same time.
         startedNanos = context.now() + context.random().nextLong(config.intervalNanos() / 4);
 
         context.listeners().notify(l -> l.syncStarted());
@@ -205,7 +204,7 @@ public final class Sync {
         if (exchange != null && !membership.localMember().isLeaving()) {
             exchange.handleReply(packet, reply);
             if (catchUp.isRunning()) {
-                attempts = 0; // a reply came, so the next sync needs no other path
+                attempts = 0; // a reply arrived, so the next sync needs no fallback transport
             }
         }
     }

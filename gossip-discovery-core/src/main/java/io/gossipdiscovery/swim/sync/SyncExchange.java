@@ -26,9 +26,7 @@ import java.util.Set;
  * answer.
  */
 final class SyncExchange {
-    /**
-     * How request and reply travel. If one path brings nothing, the next sync takes another one.
-     */
+    /** Transports for request and reply. If a sync has no effect, the next tries another path. */
     enum Path {
         /** Request by UDP, reply by UDP or, if it is large, by TCP. */
         ANY,
@@ -113,7 +111,7 @@ final class SyncExchange {
                 continue;
             }
 
-            // A dead member that the partner does not know needs no mention.
+            // Send only live members that the partner does not know; skip dead ones.
             if (member.isLive() && !theirMembers.contains(member.address())) {
                 statuses.add(RumorCodec.encode(member.statusRumor(context.now())));
             }

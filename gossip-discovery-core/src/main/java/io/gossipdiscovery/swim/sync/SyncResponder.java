@@ -36,7 +36,7 @@ final class SyncResponder {
     /** Bytes for rumors in a TCP packet. The rest is for its header and message. */
     private static final int TCP_ROOM = WireFormat.MAX_TCP_BYTES - 1024;
 
-    /** Maximum number of requests in a sync interval. Each is compared with the whole view. */
+    /** Maximum number of sync and metadata requests per sync interval. More are rejected. */
     static final int REQUESTS_PER_INTERVAL = 1024;
 
     private final SwimContext context;
@@ -61,7 +61,7 @@ final class SyncResponder {
     void handleRequest(Packet packet, Message.SyncRequest request) {
         MemberState asker = members.getLive(packet.sender());
         if (asker == null) {
-            return; // we consider it dead and tell it so; it has to refute that first
+            return; // not a live member; a DEAD sender must refute its status first
         }
         if (!admit(packet)) {
             return;
@@ -105,7 +105,7 @@ final class SyncResponder {
         // A node that lacks members gets metadata at once, instead of fetching it afterwards.
         boolean lacksMembers = request.metadataCount() < ViewDigest.metadataCount(members);
         long metadataBytes = lacksMembers && !request.isUdpOnly() ? BYTES_PER_SECOND : 0;
-        // Start at a random bucket, so that what does not fit now gets its turn later.
+        // Start at a random bucket, so that truncated replies do not always omit the same buckets.
         Collections.rotate(differences, context.random().nextInt(differences.size()));
         List<Part> parts = new ArrayList<>();
         int leftBytes = -1;
@@ -143,8 +143,8 @@ final class SyncResponder {
     private record Part(BitSet wholeBuckets, List<byte[]> rumors) {}
 
     /**
-     * Returns the status and metadata of each member. Of metadata beyond the limit, only the
-     * version.
+     * Returns the status and metadata of each member. Once {@code maxMetadataBytes} is exceeded,
+     * includes only metadata versions.
      */
     private List<byte[]> rumors(Difference difference, long maxMetadataBytes) {
         List<byte[]> rumors = new ArrayList<>();

@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The page that a browser gets at {@code /actuator/gossip}. All its parts are sent as one file, so
- * that the endpoint needs no further addresses.
+ * HTML page served at {@code /actuator/gossip}. Scripts and styles are inlined, so the endpoint
+ * needs no other URLs.
  *
  * <p>Each {@code [[name]]} in {@code page.html} is replaced by the file with this name. The
  * Content-Security-Policy of the page allows only these scripts and styles, by their hashes.
@@ -50,7 +50,7 @@ final class ClusterPage {
         }
     }
 
-    /** Returns the hashes of all elements with this name, as a policy lists them. */
+    /** Returns the Content-Security-Policy hashes of all HTML elements with the given tag. */
     private static String hashes(String element, String html) {
         return Pattern.compile("<" + element + "[^>]*>(.*?)</" + element + ">", Pattern.DOTALL)
                 .matcher(html)
@@ -69,7 +69,7 @@ final class ClusterPage {
         }
     }
 
-    /** Adds the files of the page to native images. {@code aot.factories} names this class. */
+    /** Includes the page's resources in native images. Registered in {@code aot.factories}. */
     static final class Hints implements RuntimeHintsRegistrar {
         @Override
         public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {

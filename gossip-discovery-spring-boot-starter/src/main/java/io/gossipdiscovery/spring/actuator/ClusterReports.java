@@ -84,8 +84,8 @@ final class ClusterReports {
     }
 
     /**
-     * Returns the events without SUSPECTED. A present suspicion is the status of the member, and an
-     * earlier one has an event for its end.
+     * Returns all events except SUSPECTED. The member's status already shows an ongoing suspicion,
+     * and a later event such as RECOVERED or DIED shows a past one.
      */
     List<EventReport> events() {
         return running.events().stream()

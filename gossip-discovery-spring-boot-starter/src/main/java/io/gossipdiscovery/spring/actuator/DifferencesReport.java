@@ -24,12 +24,13 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Answer of {@code /actuator/gossip/{member}/differences}: what another member sees differently.
+ * Response of {@code /actuator/gossip/{member}/differences}: how that member's view of the cluster
+ * differs from this node's view.
  *
  * @param time when its view was read
  * @param failure why its view could not be read, or null
  * @param total number of differences
- * @param differences the first ones, by name
+ * @param differences sorted by member name and truncated to {@code MAX_DIFFERENCES}
  */
 public record DifferencesReport(
         String name,
@@ -39,10 +40,10 @@ public record DifferencesReport(
         int total,
         List<Difference> differences)
         implements OperationResponseBody {
-    /** Further differences are only counted. */
+    /** Maximum number of differences listed. Further differences are only counted. */
     private static final int MAX_DIFFERENCES = 100;
 
-    /** Why the view of a member could not be read. */
+    /** Why another node's member list could not be read. */
     public enum Failure {
         CONNECTION_REFUSED,
         NO_REPLY,
@@ -57,10 +58,10 @@ public record DifferencesReport(
     }
 
     /**
-     * A member that the two nodes see differently.
+     * A member that this node and the compared node see differently.
      *
-     * @param here what this node knows, or null if it does not know the member
-     * @param there what the other node knows, or null
+     * @param here this node's view, or null if it considers the member unknown, dead or left
+     * @param there the compared node's view, or null if it does not list the member as live
      * @param since when this node last saw the status of the member change
      */
     public record Difference(

@@ -16,17 +16,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Answer of {@code /actuator/gossip/{member}}: why this node considers a member alive, suspect or
+ * Response of {@code /actuator/gossip/{member}}: why this node considers a member alive, suspect or
  * dead.
  *
  * @param name name of its first instance, or its address
  * @param address gossip address of the member
- * @param id address and start of the process; null if the member is forgotten, as the next two
- * @param since when this node saw the status begin
+ * @param id address and generation; id, status and started are null if the member is unknown
+ * @param since when this node saw the member enter its current status
  * @param lastReply when it last replied to a probe of this node
- * @param confirmations number of members that are known to agree since the last step
+ * @param confirmations number of live members known to share this node's view since the latest
+ *     entry in {@code steps}
  * @param calls failed calls of this application to the member, or null if there were none
- * @param steps what happened, oldest first
+ * @param steps the member history, oldest first
  */
 public record ExplanationReport(
         String name,
@@ -41,14 +42,14 @@ public record ExplanationReport(
         List<StepReport> steps)
         implements OperationResponseBody {
 
-    /** Failed calls in the last hour. */
+    /** Failed calls to an instance. The count resets after an hour without failures. */
     public record CallReport(int failed, Instant last, String reason) {
         static CallReport of(CallFailures.Failures failures) {
             return new CallReport(failures.total(), failures.last(), failures.reason());
         }
     }
 
-    /** See {@link Explanation.Step}. */
+    /** One entry of the member history; the JSON form of {@link Explanation.Step}. */
     public record StepReport(
             Instant at,
             Explanation.Kind kind,

@@ -19,8 +19,8 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The endpoint {@code gossip}: the cluster as this node sees it. An operation that returns null
- * answers 404.
+ * The {@code gossip} actuator endpoint: the cluster as this node sees it. An operation that returns
+ * null responds with HTTP 404.
  */
 @Endpoint(id = "gossip")
 public final class GossipEndpoint {
@@ -31,8 +31,8 @@ public final class GossipEndpoint {
     private final OutlierEjection ejection;
 
     /**
-     * @param registry returns the status that an operator set; null if there is no registry
-     * @param ejection the instances that this application avoids after a failed call
+     * @param registry source of status overrides; null if there is no registry
+     * @param ejection tracks the instances ejected after failed calls
      */
     public GossipEndpoint(
             GossipNode node, @Nullable GossipServiceRegistry registry, OutlierEjection ejection) {
@@ -50,7 +50,8 @@ public final class GossipEndpoint {
     /**
      * Returns the cluster as this node sees it, or null while the node is stopped.
      *
-     * @param version version of the last answer. If it is current, the answer is short
+     * @param version version from the previous response. If it is still current, the response omits
+     *     members, services, events and counters
      * @param settings whether to compare the settings of all members. Takes up to 2 s if some do
      *     not answer
      */
@@ -77,9 +78,9 @@ public final class GossipEndpoint {
     }
 
     /**
-     * Reads the view of another member and compares it with that of this node. Takes up to 2 s.
+     * Fetches another node's member list and compares it with the local list. Takes up to 2 s.
      *
-     * @param member as in {@link #explain}
+     * @param member address, name or instance id of the member to compare with
      * @param part must be {@code differences}
      */
     @ReadOperation
@@ -98,7 +99,7 @@ public final class GossipEndpoint {
             GossipDiscovery running, @Nullable String lastVersion, boolean comparesSettings) {
         ClusterSettings settings =
                 comparesSettings ? running.compareSettings(ANSWER_TIMEOUT).join() : null;
-        // Read before the contents, so that an answer is never older than its version.
+        // Read the version first, so that the reported data is never older than the version.
         String version =
                 Long.toString(running.self().generation(), Character.MAX_RADIX)
                         + "-"
@@ -145,7 +146,7 @@ public final class GossipEndpoint {
                 || member.instances().stream().anyMatch(instance -> instance.id().equals(text));
     }
 
-    /** Returns the failed calls to the first instance of a member that had any. */
+    /** Returns the failures of the member's first instance with failed calls, or null if none. */
     private @Nullable CallReport calls(Optional<Member> member) {
         return member.stream()
                 .flatMap(it -> it.instances().stream())

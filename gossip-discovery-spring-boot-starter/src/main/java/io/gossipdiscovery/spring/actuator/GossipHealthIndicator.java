@@ -19,15 +19,15 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Health of the node. A node without peers is {@code UP}: the first application of a cluster has
- * none.
+ * Reports the node's health. A node without peers is {@code UP}, because the first node of a
+ * cluster starts alone.
  */
 public final class GossipHealthIndicator implements HealthIndicator {
     private final GossipNode node;
     private final Status isolated;
 
     /**
-     * @param isolated status to report while this node knows others, but none replies
+     * @param isolated status to report while this node has peers but none of them replies
      */
     public GossipHealthIndicator(GossipNode node, Status isolated) {
         this.node = node;

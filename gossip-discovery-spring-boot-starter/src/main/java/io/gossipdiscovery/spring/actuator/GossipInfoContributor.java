@@ -7,7 +7,7 @@ import org.springframework.boot.actuate.info.InfoContributor;
 
 import java.util.Map;
 
-/** Adds id and cluster of the node to the endpoint {@code info}. */
+/** Adds the node id and cluster name to the {@code info} actuator endpoint. */
 public final class GossipInfoContributor implements InfoContributor {
     private final GossipNode node;
 

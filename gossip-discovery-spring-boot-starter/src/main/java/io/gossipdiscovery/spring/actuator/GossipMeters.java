@@ -17,8 +17,8 @@ import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Meters of the node. Each answers a question of an operator on the dashboard in {@code
- * docs/metrics}. {@link GossipDiscovery#counters} has more details.
+ * Micrometer meters of the node, used by the dashboard in {@code docs/metrics}. {@link
+ * GossipDiscovery#counters} has more details.
  *
  * <p>No tag names a member, so the number of meters does not grow with the cluster. The tags for
  * cluster and service have a prefix, because Prometheus often adds labels named {@code cluster} and
@@ -46,7 +46,7 @@ public final class GossipMeters implements MeterBinder {
         bindThrottled(registry, "metadata_changes", "metadata.throttled");
     }
 
-    /** Adds a gauge for a service that this application calls. */
+    /** Registers a gauge for the number of callable instances of a service. */
     public Gauge bindCalledService(MeterRegistry registry, String service, DiscoveryClient client) {
         return Gauge.builder(
                         "gossip.callable.instances", client, it -> it.getInstances(service).size())

@@ -14,11 +14,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Answer of {@code /actuator/gossip}: the cluster as this node sees it. Members, services, events
- * and counters are null if the request had the current version.
+ * Response of {@code /actuator/gossip}: the cluster as this node sees it. Members, services, events
+ * and counters are null if the request passed the current version.
  *
  * @param time the current time of this machine
- * @param version changes with members, services and events
+ * @param version token that changes whenever members, services or events change
  * @param members all members, this node first; dead ones until the node forgets them
  * @param services instances by service name, also those of dead members
  * @param events what happened in the last hour, oldest first
@@ -42,10 +42,10 @@ public record GossipReport(
      *
      * @param name name of its first instance, or its address
      * @param address gossip address; {@code /actuator/gossip/{address}} explains the status
-     * @param id address and start of the process, as in the log
-     * @param flapping whether callers avoid the node because it came and went too often
+     * @param id address and generation (process start), as in the log
+     * @param flapping whether callers avoid the node because it failed and recovered too often
      * @param started when its process started
-     * @param since when this node saw the status begin
+     * @param since when this node saw the member enter its current status
      * @param services services of the node; empty if they are not known yet
      * @param evidence why it is suspect or dead
      * @param reporters number of members that reported it as suspect or dead
@@ -72,7 +72,7 @@ public record GossipReport(
      * An instance of a service.
      *
      * @param node gossip address of its node
-     * @param since when this node saw the state begin
+     * @param since when this node saw the instance enter its current state
      * @param callable whether the load balancer of this application may choose it now
      * @param override status that an operator set through this application
      */
@@ -91,17 +91,17 @@ public record GossipReport(
             @Nullable EjectionReport ejection) {}
 
     /**
-     * Why this application avoids an instance for a while.
+     * Outlier ejection of an instance by this application's load balancer.
      *
-     * @param until when it calls the instance again
+     * @param until when the ejection ends
      * @param failures number of failed calls since the last successful one
      */
     public record EjectionReport(Instant since, Instant until, int failures, String reason) {}
 
     /**
-     * Something that happened.
+     * An entry of the node's event log.
      *
-     * @param at when it began; or when it ended, if there is a duration
+     * @param at start time of the event, or its end time if {@code millis} is set
      * @param member name of the member that it is about; null if it is about this node
      * @param published name of the event that the member published
      */

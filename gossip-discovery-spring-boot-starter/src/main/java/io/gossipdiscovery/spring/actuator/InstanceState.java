@@ -8,25 +8,25 @@ import io.gossipdiscovery.model.MemberStatus;
 
 import org.jspecify.annotations.Nullable;
 
-/** The state of an instance in one word: what it announced, or what is wrong with its node. */
+/** Displayed state of an instance: its announced status, an ejection, or a failure of its node. */
 public enum InstanceState {
     UP,
     STARTING,
     DRAINING,
     OUT_OF_SERVICE,
     UNKNOWN,
-    /** This application avoids it after a failed call. */
+    /** This application's load balancer ejected the instance after a failed call. */
     EJECTED,
-    /** Its node came and went too often. */
+    /** The instance's node failed and recovered too often. */
     FLAPPING,
-    /** Its node does not reply. */
+    /** The instance's node does not reply to probes. */
     SUSPECT,
-    /** Its node accepts connections, but does not reply. */
+    /** The instance's node accepts TCP connections but does not reply to probes. */
     FROZEN,
     DOWN,
     DEAD;
 
-    /** Returns the state that matters most. */
+    /** Returns the most severe state that applies to the instance. */
     static InstanceState of(
             Member member,
             Instance instance,
@@ -47,7 +47,7 @@ public enum InstanceState {
         return isEjected ? EJECTED : valueOf(instance.status().name());
     }
 
-    /** Whether the state is that of the node, and not of the instance. */
+    /** Returns whether this state describes the whole node rather than one instance. */
     boolean isOfNode() {
         return this == DEAD || this == FROZEN || this == SUSPECT || this == FLAPPING;
     }

@@ -19,14 +19,14 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 
 /**
- * This node in the answer of {@code /actuator/gossip}.
+ * Describes the local node in the response of {@code /actuator/gossip}.
  *
  * @param localHealth how slow this node itself is: 0 is healthy, higher is worse
- * @param isolatedSince since when no other node replies
+ * @param isolatedSince when all peers stopped replying, or null if the node is not isolated
  * @param lastReply when another node last replied
  * @param unreached whether other nodes cannot reach the advertised address
- * @param unreachableInstances own instances to which callers could not connect
- * @param rejections who sent packets that this node dropped
+ * @param unreachableInstances local instances to which callers could not connect
+ * @param rejections senders of packets that this node dropped
  */
 public record SelfReport(
         String name,
@@ -49,7 +49,7 @@ public record SelfReport(
         ON,
         /** Not encrypted, but only this machine can reach the node. */
         OFF,
-        /** Not encrypted, so other machines can redirect calls. */
+        /** Accepts unencrypted packets from other machines, so an attacker can redirect calls. */
         UNPROTECTED;
 
         static Encryption of(GossipDiscovery running) {
@@ -61,7 +61,7 @@ public record SelfReport(
     }
 
     /**
-     * How fast this node finds a machine that does not reply.
+     * Failure detection times: how soon a member that stops replying is avoided and removed.
      *
      * @param preset name of the preset, or null if its timings were changed
      */
@@ -90,7 +90,7 @@ public record SelfReport(
     }
 
     /**
-     * A seed.
+     * A configured seed and the result of resolving it.
      *
      * @param source the seed as configured, or {@code toString} of the bean that supplies it
      * @param addresses addresses that the last successful lookup returned
@@ -105,7 +105,7 @@ public record SelfReport(
         }
     }
 
-    /** One value for each minute of the last hour, oldest first. See {@link Minute}. */
+    /** Per-minute statistics for the last hour, oldest first. See {@link Minute}. */
     public record Minutes(
             long[] localHealth,
             long[] roundTripMicros,

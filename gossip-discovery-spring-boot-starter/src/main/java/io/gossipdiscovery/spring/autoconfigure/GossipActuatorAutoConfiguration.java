@@ -31,7 +31,7 @@ import org.springframework.context.annotation.Configuration;
 
 import java.time.Duration;
 
-/** Shows the node in the actuator. */
+/** Configures the node's actuator endpoint, info contributor and health checks. */
 @AutoConfiguration(after = GossipDiscoveryAutoConfiguration.class)
 @ConditionalOnClass({Endpoint.class, InfoContributor.class, ConditionalOnAvailableEndpoint.class})
 @ConditionalOnBean(GossipNode.class)
@@ -51,7 +51,7 @@ public final class GossipActuatorAutoConfiguration {
                 ejection.getIfAvailable(() -> new OutlierEjection(Duration.ZERO)));
     }
 
-    /** Hides the keys of the cluster even if the actuator shows all other values. */
+    /** Masks the cluster's encryption keys even if the actuator shows all other values. */
     @Bean
     @ConditionalOnMissingBean(name = "gossipKeySanitizer")
     SanitizingFunction gossipKeySanitizer() {

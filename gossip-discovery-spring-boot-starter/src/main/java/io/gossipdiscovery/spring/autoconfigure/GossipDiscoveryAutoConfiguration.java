@@ -39,11 +39,11 @@ import org.springframework.context.annotation.Fallback;
 import org.springframework.core.env.Environment;
 
 /**
- * Creates the node, registers this application and finds others. A child application context uses
- * the node of its parent.
+ * Configures the node, service registration and the discovery client. A child application context
+ * uses the node of its parent.
  *
- * <p>The beans that register are a fallback: if the application also uses another registry, such as
- * Eureka, code that injects a single registry gets the other one.
+ * <p>The registration beans are {@code @Fallback} beans. If the application also uses another
+ * registry, such as Eureka, injection by type prefers that registry.
  */
 @AutoConfiguration(
         before = {
@@ -150,7 +150,10 @@ public final class GossipDiscoveryAutoConfiguration {
         return new DiscoveryEvents(node, publisher, filters.orderedStream().toList());
     }
 
-    /** Publishes the event that Spring Cloud waits for, if this application registers nothing. */
+    /**
+     * Without auto-registration, publishes the {@link InstanceRegisteredEvent} that Spring Cloud
+     * waits for before it considers discovery initialized.
+     */
     @Bean
     @ConditionalOnMissingBean(AutoServiceRegistration.class)
     SmartInitializingSingleton gossipDiscoveryReady(

@@ -17,7 +17,7 @@ import org.springframework.context.annotation.Bean;
 
 import tools.jackson.databind.json.JsonMapper;
 
-/** Sends events and questions between applications, if Jackson is there. */
+/** Configures {@link GossipEvents} if a Jackson {@code JsonMapper} bean exists. */
 @AutoConfiguration(
         after = GossipDiscoveryAutoConfiguration.class,
         afterName = "org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration")

@@ -11,7 +11,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
 
-/** Lets Feign clients send requests to another instance. */
+/** Lets Feign clients retry on another instance if they cannot connect. */
 @AutoConfiguration(after = GossipLoadBalancerAutoConfiguration.class)
 @ConditionalOnClass(Capability.class)
 @ConditionalOnBean(Resender.class)

@@ -21,8 +21,8 @@ import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.annotation.Bean;
 
 /**
- * Keeps Spring Cloud LoadBalancer from choosing instances that calls could not reach, and sends
- * requests to another instance if no connection to the first one was possible.
+ * Adds outlier ejection to Spring Cloud LoadBalancer, and retries a request on another instance if
+ * the client cannot connect.
  */
 @AutoConfiguration(
         after = {GossipDiscoveryAutoConfiguration.class, LoadBalancerAutoConfiguration.class},
@@ -39,7 +39,7 @@ public final class GossipLoadBalancerAutoConfiguration {
         return new OutlierEjection(properties.loadBalancer().ejectionTime());
     }
 
-    /** Without this bean, clients send no request again. */
+    /** Enables retries after a failure to connect. All resending clients depend on this bean. */
     @Bean
     @ConditionalOnMissingBean
     @ConditionalOnBooleanProperty(

@@ -49,9 +49,9 @@ public final class GossipLoadBalancerClientConfiguration {
     }
 
     /**
-     * Replaces the load balancer's cache, which would return stopped instances. {@code
-     * LoadBalancerDefaults} turns the cache off too, but then the load balancer logs a warning for
-     * each service if this bean is missing.
+     * Installs a no-op cache, because a real cache would return stopped instances. {@code
+     * LoadBalancerDefaults} already disables caching, but without this bean the load balancer logs
+     * a warning for each service.
      */
     @Bean
     @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
@@ -59,7 +59,7 @@ public final class GossipLoadBalancerClientConfiguration {
         return new NoCache();
     }
 
-    /** Measures how many instances of the called service there are. */
+    /** Registers a gauge for the number of callable instances of the load-balanced service. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(MeterBinder.class)
     static class MeterConfiguration {

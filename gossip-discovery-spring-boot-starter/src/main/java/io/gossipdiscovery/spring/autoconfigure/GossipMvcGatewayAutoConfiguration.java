@@ -11,7 +11,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplicat
 import org.springframework.context.annotation.Bean;
 import org.springframework.web.servlet.function.support.RouterFunctionMapping;
 
-/** Lets Spring Cloud Gateway on WebMVC send requests to another instance. */
+/** Lets Spring Cloud Gateway on WebMVC retry on another instance if it cannot connect. */
 @AutoConfiguration(after = GossipLoadBalancerAutoConfiguration.class)
 @ConditionalOnClass(
         name = "org.springframework.cloud.gateway.server.mvc.GatewayServerMvcAutoConfiguration")

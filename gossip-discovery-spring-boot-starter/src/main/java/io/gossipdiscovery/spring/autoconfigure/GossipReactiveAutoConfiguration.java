@@ -28,7 +28,7 @@ import org.springframework.web.reactive.function.client.WebClient;
 
 import reactor.core.publisher.Flux;
 
-/** Finds and calls instances in reactive applications. */
+/** Configures the reactive discovery client, and retries for WebClient and the WebFlux gateway. */
 @AutoConfiguration(
         after = {
             GossipLoadBalancerAutoConfiguration.class,
@@ -57,7 +57,7 @@ public final class GossipReactiveAutoConfiguration {
                         node, properties.order(), filters.orderedStream().toList()));
     }
 
-    /** Spring's own retry replaces this bean if it is on. */
+    /** Configures WebClient retries, unless Spring Cloud LoadBalancer's own retry is enabled. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(LoadBalancerClientFactory.class)
     @ConditionalOnBean(Resender.class)

@@ -1,6 +1,6 @@
 /**
- * Creates the beans. Each class depends on one optional library, and an application can replace
- * each bean with its own.
+ * Spring Boot auto-configuration, split by optional dependency. An application can replace most
+ * beans with its own.
  */
 @NullMarked
 package io.gossipdiscovery.spring.autoconfigure;

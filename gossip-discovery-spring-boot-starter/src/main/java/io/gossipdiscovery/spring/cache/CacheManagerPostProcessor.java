@@ -7,7 +7,7 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 
-/** Lets each cache manager return shared caches. */
+/** Proxies each {@link CacheManager} so that the configured caches broadcast their evictions. */
 public final class CacheManagerPostProcessor implements BeanPostProcessor {
     private final ObjectProvider<SharedCaches> caches;
 
@@ -21,7 +21,7 @@ public final class CacheManagerPostProcessor implements BeanPostProcessor {
             return bean;
         }
         ProxyFactory proxy = new ProxyFactory(bean);
-        proxy.setProxyTargetClass(true); // applications may inject the class
+        proxy.setProxyTargetClass(true); // applications may inject the concrete class
         proxy.addAdvice(
                 (MethodInterceptor)
                         call -> {

@@ -6,13 +6,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
 /**
- * Tells other instances to evict an entry.
+ * Message that makes other instances evict a cache entry.
  *
  * @param cache name of the cache
  * @param key null to clear the cache
  */
 record Eviction(String cache, @Nullable Object key) {
-    /** Maximum length of a key as text. For a longer one, other instances clear their cache. */
+    /** Maximum key length in characters. For longer keys, receivers clear the whole cache. */
     private static final int MAX_KEY_LENGTH = 1_000;
 
     /**

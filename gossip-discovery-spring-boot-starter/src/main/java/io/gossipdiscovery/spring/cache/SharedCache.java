@@ -8,14 +8,14 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Consumer;
 
 /**
- * A cache of this instance, and the evictions of all instances.
+ * Wraps a local cache and applies both local and remote evictions to it.
  *
- * <p>An eviction may arrive while a value is loaded. The value may then be old, although it is
- * stored after the eviction. Therefore each eviction has a number, and a value is dropped if its
- * key was evicted after the load began.
+ * <p>If a key is evicted while its value is loading, the loaded value may be stale. Evictions
+ * therefore get sequence numbers, and a value is dropped if its key was evicted after the load
+ * began.
  */
 final class SharedCache {
-    /** Keys are divided into so many groups. An eviction counts for its group. */
+    /** Number of hash buckets. The latest eviction is tracked per bucket, not per key. */
     private static final int GROUPS = 1024;
 
     private final Cache local;
@@ -24,8 +24,6 @@ final class SharedCache {
     private final AtomicLongArray lastOfGroup = new AtomicLongArray(GROUPS);
 
     /**
-     * Creates a shared cache.
-     *
      * @param others sends an eviction to all other instances
      */
     SharedCache(Cache local, Consumer<Eviction> others) {
@@ -37,18 +35,18 @@ final class SharedCache {
         return local;
     }
 
-    /** Returns the number of the latest eviction. */
+    /** Returns the sequence number of the latest eviction. */
     long lastEviction() {
         return lastNumber.get();
     }
 
-    /** Stores a value, unless the key was evicted after the given eviction. */
+    /** Stores a value, then drops it if the key was evicted since {@code lastEviction} was read. */
     void put(Object key, @Nullable Object value, long lastEviction) {
         local.put(key, value);
         dropIfEvicted(key, lastEviction);
     }
 
-    /** Removes a value whose key was evicted after the given eviction. */
+    /** Removes the entry if its hash bucket has an eviction newer than {@code lastEviction}. */
     void dropIfEvicted(Object key, long lastEviction) {
         if (lastOfGroup.get(group(key)) > lastEviction) {
             local.evict(key);
@@ -56,7 +54,7 @@ final class SharedCache {
     }
 
     void evict(Object key) {
-        // Before the eviction, so that a load that ends now either sees it or is evicted.
+        // Record the eviction first, so that a concurrent load cannot leave a stale value.
         count(group(key));
         local.evict(key);
     }

@@ -8,8 +8,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * One use of a shared cache. Spring gets a new one for each call of a method with cache
- * annotations. So this object knows when the load of a value began.
+ * Per-invocation view of a {@link SharedCache}. Spring gets a new view for each call of a
+ * cache-annotated method, so the view can detect evictions during that call's load.
  */
 final class SharedCacheUse implements Cache {
     private final SharedCache cache;
@@ -65,7 +65,7 @@ final class SharedCacheUse implements Cache {
                 .whenComplete((value, error) -> cache.dropIfEvicted(key, before));
     }
 
-    /** Stores a value. If it was not loaded after a miss, other instances evict their old one. */
+    /** Stores a value. Unless this follows a cache lookup, other instances evict the key. */
     @Override
     public void put(Object key, @Nullable Object value) {
         cache.put(key, value, lastEviction);

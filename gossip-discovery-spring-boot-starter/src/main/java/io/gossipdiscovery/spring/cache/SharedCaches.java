@@ -19,13 +19,13 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Evicts entries of some caches on all instances. If this instance may have missed an eviction, it
- * clears these caches.
+ * Broadcasts evictions of the configured caches to all instances. If this instance may have missed
+ * an eviction, it clears these caches.
  */
 public final class SharedCaches implements AutoCloseable {
     private static final String EVENT = "gossip-discovery.eviction";
 
-    /** If an eviction cannot be sent, all instances clear the cache after this time. */
+    /** Delay before retrying a failed broadcast. The retry clears the whole cache on peers. */
     private static final long RETRY_MILLIS = 1_000;
 
     private final GossipNode node;
@@ -36,8 +36,6 @@ public final class SharedCaches implements AutoCloseable {
     private final ScheduledExecutorService retries = DaemonThreads.named("gossip-eviction-retries");
 
     /**
-     * Creates an empty collection.
-     *
      * @param names caches whose evictions reach all instances
      */
     public SharedCaches(GossipNode node, Collection<String> names) {
@@ -47,7 +45,7 @@ public final class SharedCaches implements AutoCloseable {
 
     /**
      * Subscribes to the evictions of other instances. Clears the caches, because earlier evictions
-     * are unknown.
+     * may have been missed.
      */
     public List<Subscription> subscribe(Messaging messaging) {
         List<Subscription> subscriptions =
@@ -59,8 +57,8 @@ public final class SharedCaches implements AutoCloseable {
     }
 
     /**
-     * Returns a cache for one use. Spring's decorator delays changes until the transaction has
-     * ended, so that no instance loads the old value again.
+     * Wraps a shared cache for one invocation; returns other caches unchanged. Writes and evictions
+     * are deferred until the transaction commits, so that no instance reloads the old value.
      */
     Cache share(Cache cache) {
         if (!names.contains(cache.getName())) {
@@ -75,7 +73,7 @@ public final class SharedCaches implements AutoCloseable {
         return new TransactionAwareCacheDecorator(new SharedCacheUse(shared)) {
             @Override
             public Cache getTargetCache() {
-                return shared.local(); // whose type tells Spring Boot how to measure the cache
+                return shared.local(); // Spring Boot selects cache metrics by this cache's type
             }
         };
     }
@@ -83,7 +81,7 @@ public final class SharedCaches implements AutoCloseable {
     private void sendToOthers(Eviction eviction) {
         try {
             node.discovery().messaging().publish(EVENT, eviction.toBytes());
-        } catch (IllegalStateException e) { // too many events, or the node does not run
+        } catch (IllegalStateException e) { // rate limit exceeded, or the node is stopped
             if (unsent.add(eviction.cache())) {
                 retries.schedule(
                         () -> clearOnOthers(eviction.cache()), RETRY_MILLIS, TimeUnit.MILLISECONDS);

@@ -28,8 +28,7 @@ import java.util.concurrent.ExecutorService;
  * ServiceInstancesChangedEvent} and Spring Cloud's {@link HeartbeatEvent}, which refreshes the
  * routes of gateways.
  *
- * <p>Listeners run one after another on a thread of this class. A slow listener delays later
- * events.
+ * <p>Listeners run sequentially on a dedicated thread. A slow listener delays later events.
  */
 public final class DiscoveryEvents implements SmartLifecycle {
     private static final Logger log = LoggerFactory.getLogger(DiscoveryEvents.class);
@@ -40,7 +39,7 @@ public final class DiscoveryEvents implements SmartLifecycle {
     private final List<Subscription> subscriptions = new ArrayList<>();
     private final ExecutorService thread = DaemonThreads.named("gossip-events");
 
-    // The next three fields are used only on the thread above.
+    // members, services and heartbeats are confined to the gossip-events thread.
     private Map<Address, Member> members = Map.of();
     private Map<String, List<ServiceInstance>> services = Map.of();
     private long heartbeats;

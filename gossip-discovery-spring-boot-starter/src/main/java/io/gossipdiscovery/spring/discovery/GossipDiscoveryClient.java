@@ -15,13 +15,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * Finds instances in the memory of this application.
+ * Looks up service instances in the node's in-memory catalog.
  *
- * <p>Does no I/O and takes no lock. If the network fails, it returns the instances that were known
- * last. Service names are not case-sensitive.
+ * <p>Does no I/O and takes no lock. If the network fails, it returns the last known instances.
+ * Service names are not case-sensitive.
  */
 public final class GossipDiscoveryClient implements DiscoveryClient {
-    /** If the cache has this many services more than the catalog, it is cleared. */
+    /** The cache is cleared when its size exceeds the catalog's service count by more than this. */
     private static final int MAX_OUTDATED = 64;
 
     private static final Logger log = LoggerFactory.getLogger(GossipDiscoveryClient.class);
@@ -43,7 +43,7 @@ public final class GossipDiscoveryClient implements DiscoveryClient {
         return "Gossip Discovery Client";
     }
 
-    /** Returns the same list until an instance of the service changes. */
+    /** Returns the service's instances. The list is cached until one of them changes. */
     @Override
     public List<ServiceInstance> getInstances(String serviceId) {
         return select(node.catalog(), serviceId);
@@ -75,7 +75,7 @@ public final class GossipDiscoveryClient implements DiscoveryClient {
         }
         String name = entries.get(0).instance().service();
         Selection cached = cache.get(name);
-        // The catalog keeps the list object of a service until an instance changes.
+        // Compare by identity: the catalog reuses a service's list until an instance changes.
         if (cached != null && cached.from == entries) {
             return cached.instances;
         }

@@ -6,7 +6,7 @@ import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Returns the results of a {@link GossipDiscoveryClient} as streams. */
+/** Adapts a {@link GossipDiscoveryClient} to Spring Cloud's reactive API. */
 public final class GossipReactiveDiscoveryClient implements ReactiveDiscoveryClient {
     private final GossipDiscoveryClient client;
 

@@ -10,10 +10,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * An instance as Spring Cloud sees it.
+ * Adapts an {@link Instance} to Spring Cloud's {@link ServiceInstance}.
  *
- * <p>Immutable. Two objects are equal if callers see the same instance, whatever its status: load
- * balancers use instances as keys.
+ * <p>Immutable. Equality ignores the status, because load balancers use instances as map keys.
  */
 public final class GossipServiceInstance implements ServiceInstance {
     /** Metadata key for the version of the application. */

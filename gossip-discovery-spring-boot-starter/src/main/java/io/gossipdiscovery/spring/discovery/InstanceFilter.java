@@ -3,8 +3,8 @@ package io.gossipdiscovery.spring.discovery;
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
- * Selects the instances that this application uses. Discovery clients, load balancer and events
- * only have the instances that all beans of this type accept.
+ * Selects the instances that this application uses. Discovery clients, load balancer and events see
+ * only the instances that all beans of this type accept.
  *
  * <p>The result must depend on the instance only, because it is cached until an instance of the
  * service changes. Must not block.

@@ -5,7 +5,7 @@ import org.springframework.cloud.client.ServiceInstance;
 import java.util.List;
 
 /**
- * {@code DiscoveryClient.getInstances} returns other instances for a service than before. A slow
+ * Published when the result of {@code DiscoveryClient.getInstances} changes for a service. A slow
  * listener may miss intermediate states.
  *
  * @param service name of the service

@@ -10,11 +10,11 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 
 /**
- * Runs subscribers one after another on a thread of their own. So slow ones, such as a refresh of
- * the configuration, do not delay other events.
+ * Runs event subscribers sequentially on a dedicated thread. This keeps slow subscribers off the
+ * node's shared callback thread.
  */
 public final class EventThread {
-    /** Maximum number of events that wait for the thread. Further ones wait in the node. */
+    /** Maximum number of pending events. At the limit, the node's callback thread blocks. */
     private static final int MAX_WAITING = 100;
 
     private static final Logger log = LoggerFactory.getLogger(EventThread.class);
@@ -26,7 +26,7 @@ public final class EventThread {
         thread = DaemonThreads.named(name);
     }
 
-    /** Returns a subscriber that passes events to the given one on this thread. */
+    /** Wraps a subscriber so that it runs asynchronously on the dedicated thread. */
     public <T> Consumer<T> run(Consumer<T> subscriber) {
         return event -> {
             room.acquireUninterruptibly();

@@ -24,11 +24,11 @@ import java.util.concurrent.CompletableFuture;
  * Sends events and questions to all applications of the cluster, this one included.
  *
  * <p>{@code @EventListener} methods receive the events, and {@link EventsLost} if some may be
- * missing. They run on a thread of their own, one at a time. {@link QuestionHandler} beans answer
- * the questions.
+ * missing. They run sequentially on a dedicated thread. {@link QuestionHandler} beans answer the
+ * questions.
  *
- * <p>Objects travel as JSON. Only types that {@code gossip.discovery.event-types} or a handler
- * names are created from it.
+ * <p>Payloads are serialized as JSON. Incoming events and questions are deserialized only to types
+ * listed in {@code gossip.discovery.event-types} or declared by a handler.
  */
 public final class GossipEvents {
     private final GossipNode node;
@@ -39,8 +39,6 @@ public final class GossipEvents {
     private final EventThread thread = new EventThread("gossip-application-events");
 
     /**
-     * Creates the bean.
-     *
      * @param types types of events that this application publishes and receives
      */
     public GossipEvents(
@@ -61,8 +59,8 @@ public final class GossipEvents {
      *
      * @throws IllegalArgumentException if {@code gossip.discovery.event-types} does not contain the
      *     type of the event, or if the event is too large
-     * @throws IllegalStateException if this application publishes too much, or its node is not
-     *     running
+     * @throws IllegalStateException if the node exceeds its publish rate limit (bytes per second)
+     *     or is not running
      */
     public void publish(Object event) {
         Class<?> type = event.getClass();
@@ -74,7 +72,8 @@ public final class GossipEvents {
     }
 
     /**
-     * Asks all applications. The result completes when all have answered, or after the timeout.
+     * Sends a question to all applications. The future completes when all have answered, or after
+     * the timeout.
      *
      * @param answer type of the answers
      */

@@ -9,9 +9,9 @@ import org.springframework.context.SmartLifecycle;
 import java.util.List;
 import java.util.function.Function;
 
-/** Subscribes to events each time the node has started. */
+/** Subscribes to cluster events on each lifecycle start, and unsubscribes on stop. */
 public final class NodeSubscriptions implements SmartLifecycle {
-    /** Right after the start of the node, and until it stops. */
+    /** Lifecycle phase that starts right after the node and stops right before it. */
     public static final int WITH_NODE = GossipNode.PHASE + 1;
 
     private final GossipNode node;
@@ -20,9 +20,7 @@ public final class NodeSubscriptions implements SmartLifecycle {
     private List<Subscription> subscriptions = List.of();
 
     /**
-     * Creates the subscriptions of a bean.
-     *
-     * @param phase when to subscribe, see {@link SmartLifecycle}
+     * @param phase {@link SmartLifecycle} phase in which to subscribe
      */
     public NodeSubscriptions(
             GossipNode node, int phase, Function<Messaging, List<Subscription>> subscribe) {

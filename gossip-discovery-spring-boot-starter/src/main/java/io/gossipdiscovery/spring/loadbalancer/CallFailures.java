@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Remembers which calls of this application failed, to explain it to people. Thread-safe. */
+/** Records failed calls per instance for the actuator endpoint. Thread-safe. */
 public final class CallFailures {
     private static final Duration REMEMBERED = Duration.ofHours(1);
 
@@ -21,7 +21,7 @@ public final class CallFailures {
      *
      * @param total number of failed calls. An hour without failures sets it back to 0
      * @param inRow number of failed calls since the last successful one
-     * @param first when the first of these failed
+     * @param first time of the first failure counted in {@code inRow}
      * @param reason how the connection failed, such as {@code REFUSED}
      */
     public record Failures(int total, int inRow, Instant first, Instant last, String reason) {}
@@ -35,7 +35,7 @@ public final class CallFailures {
     synchronized void failed(ServiceInstance called, ConnectionFailure failure) {
         Instant now = Instant.ofEpochMilli(System.currentTimeMillis());
         InstanceAddress address = InstanceAddress.of(called);
-        Failures past = instances.remove(address); // so that it becomes the last
+        Failures past = instances.remove(address); // re-inserted below as the newest entry
         boolean isRecent = past != null && isRecent(past, now);
         boolean isFirst = !isRecent || past.inRow == 0;
         instances.put(

@@ -80,8 +80,8 @@ public final class CallOutcomes implements LoadBalancerLifecycle<Object, Object,
     }
 
     /**
-     * Returns whether another call to the instance succeeded during this one. Then the instance
-     * works, and this application may be too slow to connect in time.
+     * Returns whether another call to the instance succeeded since this request started. If so, the
+     * instance is reachable, and the failure may be caused by local overload.
      */
     private boolean hasAnswered(ServiceInstance called, Request<Object> request) {
         return request.getContext() instanceof TimedRequestContext context
@@ -91,12 +91,12 @@ public final class CallOutcomes implements LoadBalancerLifecycle<Object, Object,
     private void eject(ServiceInstance called, ConnectionFailure failure, Throwable exception) {
         CatalogEntry entry = find(called).orElse(null);
         if (entry == null) {
-            return; // it has left, or another registry found it
+            return; // the instance is deregistered, or comes from another registry
         }
         ejection.callFailures().failed(called, failure);
         Duration time = ejection.eject(called);
         if (time.isZero()) {
-            return; // an earlier call reported it
+            return; // already ejected, or ejection is disabled
         }
         if (ejection.isFirst(time)) {
             node.running().ifPresent(running -> addEvent(running, entry.node(), failure));

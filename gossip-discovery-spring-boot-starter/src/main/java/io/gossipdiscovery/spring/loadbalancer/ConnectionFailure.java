@@ -21,14 +21,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * How the connection to an instance failed. An HTTP response is no failure, whatever its status,
- * and neither is a slow response.
+ * How the connection to an instance failed. HTTP error statuses and read timeouts do not count as
+ * connection failures.
  */
 enum ConnectionFailure {
-    /** Connection refused, or no route. The request was not sent, and nobody else can send one. */
+    /** Connection refused, or no route to the host. The request was not sent. */
     REFUSED,
     /**
-     * No connection in time. The request was not sent. Either the instance does not react, or this
+     * Connect timeout. The request was not sent. Either the instance is unresponsive, or this
      * application is slow.
      */
     TIMED_OUT,
@@ -41,7 +41,7 @@ enum ConnectionFailure {
     /** Maximum number of nested causes to look at. */
     private static final int MAX_CAUSES = 8;
 
-    /** Exceptions of Apache HttpClient and Reactor Netty, which may not be on the class path. */
+    /** Matched by name, because Apache HttpClient and Reactor Netty are optional dependencies. */
     private static final Set<String> CLOSED_WITHOUT_RESPONSE =
             Set.of("NoHttpResponseException", "PrematureCloseException");
 
@@ -78,8 +78,8 @@ enum ConnectionFailure {
     }
 
     /**
-     * Returns whether the call to the instance failed, and not a request to another server, such as
-     * an interceptor's request for a token. The URL in the exception shows this.
+     * Returns whether the exception concerns the called instance, judged by its URL if it has one.
+     * This excludes requests to other servers, such as an interceptor's token request.
      */
     private static boolean isAbout(ServiceInstance called, Throwable exception) {
         String host = called.getHost().toLowerCase(Locale.ROOT);
@@ -93,7 +93,7 @@ enum ConnectionFailure {
         return exception instanceof IOException || exception instanceof UncheckedIOException;
     }
 
-    /** This machine has no free port or file descriptor, so that no call can succeed. */
+    /** Returns whether this machine ran out of ephemeral ports or file descriptors. */
     private static boolean isLocalProblem(Throwable cause) {
         return contains(cause, "assign requested address", "too many open files");
     }

@@ -13,7 +13,7 @@ import java.util.Locale;
  * <p>The instance id is not used: Spring Cloud Gateway Server WebMVC does not report it.
  */
 record InstanceAddress(String service, String host, int port) {
-    /** Ignores the case of names, and the brackets around an IPv6 address. */
+    /** Converts service and host to lower case, and strips the brackets from an IPv6 address. */
     InstanceAddress {
         service = service.toLowerCase(Locale.ROOT);
         host = StringUtils.deleteAny(host, "[]").toLowerCase(Locale.ROOT);

@@ -22,7 +22,7 @@ public final class OutlierEjection {
     /** Longest time for which an instance is ejected. */
     private static final long MAX_NANOS = Duration.ofMinutes(1).toNanos();
 
-    /** Maximum number of remembered instances. The one that was called longest ago is removed. */
+    /** Maximum number of tracked instances. At the limit, the least recently updated is removed. */
     static final int MAX_INSTANCES = 256;
 
     private final CallFailures callFailures = new CallFailures();
@@ -32,7 +32,7 @@ public final class OutlierEjection {
     private final Map<InstanceAddress, Long> lastAnswers = new LinkedHashMap<>();
 
     /**
-     * @param firstTime for how long the first failure ejects an instance; zero turns ejection off
+     * @param firstTime ejection duration after the first failure; zero turns ejection off
      */
     public OutlierEjection(Duration firstTime) {
         this(firstTime, System::nanoTime);
@@ -46,7 +46,7 @@ public final class OutlierEjection {
     /**
      * Ejects an instance after a failed call.
      *
-     * @return for how long; zero if the instance was ejected already or ejection is off
+     * @return the ejection duration; zero if the instance was ejected already or ejection is off
      */
     public synchronized Duration eject(ServiceInstance instance) {
         long now = clock.getAsLong();
@@ -60,7 +60,7 @@ public final class OutlierEjection {
         return Duration.ofNanos(nanos);
     }
 
-    /** Returns whether a time returned by {@link #eject} is that of the first failure. */
+    /** Returns whether a duration returned by {@link #eject} is the initial one, before backoff. */
     boolean isFirst(Duration time) {
         return time.toNanos() == firstNanos;
     }
@@ -72,7 +72,7 @@ public final class OutlierEjection {
         putLast(lastAnswers, address, clock.getAsLong());
     }
 
-    /** Returns whether a call to an instance succeeded after a time of {@code System.nanoTime}. */
+    /** Returns whether a call to the instance succeeded after the given {@code nanoTime} value. */
     synchronized boolean hasAnsweredSince(ServiceInstance instance, long nanos) {
         Long last = lastAnswers.get(InstanceAddress.of(instance));
         return last != null && last - nanos > 0;
@@ -83,14 +83,14 @@ public final class OutlierEjection {
         return isEjected(InstanceAddress.of(instance));
     }
 
-    /** Returns how long the load balancer will still avoid an instance. Zero if it does not. */
+    /** Returns the remaining ejection time, or zero if the instance is not ejected. */
     public synchronized Duration remaining(Instance instance) {
         Ejection ejection = ejections.get(InstanceAddress.of(instance));
         long nanos = ejection == null ? 0 : ejection.remainingNanos(clock.getAsLong());
         return Duration.ofNanos(Math.max(0, nanos));
     }
 
-    /** Returns a number that changes with the set of ejected instances. */
+    /** Returns a hash of the active ejections, used to detect changes. */
     public synchronized int version() {
         long now = clock.getAsLong();
         return ejections.entrySet().stream()

@@ -7,10 +7,10 @@ import java.util.Set;
 import java.util.WeakHashMap;
 
 /**
- * Sends a request to another instance if no connection to the first one was possible.
+ * Retries a request once on another instance if the client could not connect.
  *
- * <p>Nothing was sent then, so this is safe for every HTTP method. A request that was sent is never
- * repeated. Thread-safe.
+ * <p>The request was never sent, so the retry is safe for every HTTP method. A request that was
+ * sent is never repeated. Thread-safe.
  */
 public final class Resender {
     private final Set<Throwable> unsent =
@@ -38,7 +38,7 @@ public final class Resender {
         try {
             return second.run();
         } catch (Exception e) {
-            unsent.remove(e); // so that no caller of this method makes a third attempt
+            unsent.remove(e); // keeps an enclosing send() from retrying again
             throw e;
         }
     }

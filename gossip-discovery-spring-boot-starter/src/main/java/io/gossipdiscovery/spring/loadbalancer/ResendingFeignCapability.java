@@ -5,7 +5,7 @@ import feign.Client;
 
 import org.springframework.aot.hint.annotation.Reflective;
 
-/** Uses the {@link Resender} for Feign clients. */
+/** Retries Feign requests that could not connect, using the {@link Resender}. */
 public final class ResendingFeignCapability implements Capability {
     private final Resender resender;
 

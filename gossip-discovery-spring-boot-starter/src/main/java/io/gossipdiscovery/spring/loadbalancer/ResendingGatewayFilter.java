@@ -9,7 +9,7 @@ import org.springframework.web.server.ServerWebExchange;
 
 import reactor.core.publisher.Mono;
 
-/** Uses the {@link Resender} for Spring Cloud Gateway Server WebFlux. */
+/** Retries Spring Cloud Gateway (WebFlux) requests that could not connect. */
 public final class ResendingGatewayFilter implements GlobalFilter, Ordered {
     private final Resender resender;
 

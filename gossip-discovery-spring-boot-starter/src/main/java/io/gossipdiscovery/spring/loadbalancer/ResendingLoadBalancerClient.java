@@ -8,7 +8,7 @@ import org.springframework.cloud.loadbalancer.blocking.client.BlockingLoadBalanc
 
 import java.io.IOException;
 
-/** Uses the {@link Resender} for {@code RestTemplate} and {@code RestClient}. */
+/** Retries {@code RestTemplate} and {@code RestClient} requests that could not connect. */
 public final class ResendingLoadBalancerClient extends BlockingLoadBalancerClient {
     private final Resender resender;
 
@@ -22,7 +22,7 @@ public final class ResendingLoadBalancerClient extends BlockingLoadBalancerClien
     public <T> T execute(String service, ServiceInstance instance, LoadBalancerRequest<T> request)
             throws IOException {
         if (!(request instanceof Request<?> criteria)) {
-            // Not the load balancer, but the application chose this instance.
+            // The application chose this instance explicitly, so do not retry on another.
             return super.execute(service, instance, request);
         }
         return resender.send(

@@ -5,7 +5,7 @@ import org.springframework.web.servlet.function.RouterFunction;
 import org.springframework.web.servlet.function.ServerResponse;
 import org.springframework.web.servlet.function.support.RouterFunctionMapping;
 
-/** Uses the {@link Resender} for all routes of Spring Cloud Gateway Server WebMVC. */
+/** Retries Spring Cloud Gateway (WebMVC) requests that could not connect, on all routes. */
 public final class ResendingMvcGateway implements SmartInitializingSingleton {
     private final RouterFunctionMapping routes;
     private final Resender resender;

@@ -12,7 +12,7 @@ import reactor.core.publisher.Mono;
 
 import java.util.List;
 
-/** Uses the {@link Resender} for {@code WebClient}. */
+/** Retries {@code WebClient} requests that could not connect, using the {@link Resender}. */
 public final class ResendingWebClientFilter extends ReactorLoadBalancerExchangeFilterFunction {
     private final Resender resender;
 

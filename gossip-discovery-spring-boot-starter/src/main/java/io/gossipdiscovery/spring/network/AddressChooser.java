@@ -18,10 +18,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Chooses the address that other nodes use if this node listens on all interfaces.
+ * Chooses the address to advertise if this node listens on all interfaces.
  *
  * <p>The route to the first seed shows which interface leads to other nodes. If there is no such
- * route, or if {@code spring.cloud.inetutils} selects interfaces or networks, Spring Cloud chooses.
+ * route, or if {@code spring.cloud.inetutils} selects interfaces or networks, Spring Cloud's {@link
+ * InetUtils} chooses the address.
  */
 final class AddressChooser {
     private static final Logger log = LoggerFactory.getLogger(AddressChooser.class);
@@ -60,8 +61,8 @@ final class AddressChooser {
     }
 
     /**
-     * Returns the local address from which packets to the seed leave, or empty if there is no
-     * route. Connecting a UDP socket sends no packet.
+     * Returns the local source address of the route to the seed, or empty if there is no route.
+     * Connecting a UDP socket sends no packet.
      */
     private static Optional<Address> sourceTowards(String seed) {
         try (DatagramSocket socket = new DatagramSocket()) {

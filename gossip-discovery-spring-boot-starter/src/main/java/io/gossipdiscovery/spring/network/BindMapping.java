@@ -119,7 +119,7 @@ public final class BindMapping {
         }
     }
 
-    /** Returns the three ways to start without an error. One of them has a new key to copy. */
+    /** Returns the suggested fixes for a missing encryption key, including a generated key. */
     private static String withoutKey(String property) {
         return """
                 Do one of these:
@@ -134,7 +134,7 @@ public final class BindMapping {
 
     /**
      * Checks that this node and at least one seed can reach each other. Skips the check unless all
-     * seeds are IP addresses, because the addresses of names may change.
+     * seeds are IP addresses, because host names may resolve differently later.
      */
     private void requireReachable(Address advertised, List<Address> literals, int seeds) {
         if (literals.isEmpty() || literals.size() < seeds) {
@@ -159,7 +159,7 @@ public final class BindMapping {
         }
     }
 
-    /** Sockets that are bound to an IPv4 address cannot reach IPv6, and the other way round. */
+    /** Returns whether the bound socket supports the address's IP version (IPv4 or IPv6). */
     private boolean isReachableFromHere(Address address) {
         boolean isDualStack = bound.isWildcard() && !bound.isV4();
         return isDualStack || address.isV4() == bound.isV4();

@@ -154,7 +154,7 @@ public final class ConfigMapping {
         return labels;
     }
 
-    /** Adds a label, if it is set. The label has the name of its property. */
+    /** Adds a label, if it is set. The label name is also the property name in error messages. */
     private static void label(Map<String, String> labels, String name, @Nullable String value) {
         if (StringUtils.hasText(value)) {
             Map<String, String> label = Map.of(name, value);

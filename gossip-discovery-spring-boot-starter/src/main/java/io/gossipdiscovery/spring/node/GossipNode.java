@@ -28,12 +28,12 @@ import java.util.stream.Stream;
 /**
  * Starts and stops the node with the application context.
  *
- * <p>Each start creates a new {@link GossipDiscovery}, because a node that has left cannot come
- * back. Other beans therefore keep a reference to this object instead. The node starts before all
- * other beans and stops after them. Thread-safe. Reading takes no lock.
+ * <p>Each start creates a new {@link GossipDiscovery}, because a node that has left cannot rejoin.
+ * Other beans therefore keep a reference to this object instead. The node starts before all other
+ * beans and stops after them. Thread-safe. Reading takes no lock.
  */
 public final class GossipNode implements SmartLifecycle, AutoCloseable {
-    /** Phase of the node: it starts first and stops last. */
+    /** Lifecycle phase in which the node starts first and stops last. */
     public static final int PHASE = Integer.MIN_VALUE + 1024;
 
     private static final Logger log = LoggerFactory.getLogger(GossipNode.class);
@@ -58,7 +58,7 @@ public final class GossipNode implements SmartLifecycle, AutoCloseable {
      * Creates a node. {@link #start} starts it.
      *
      * @param sources additional seeds
-     * @param grace maximum time to tell other nodes that this node leaves
+     * @param grace maximum time to spend sending the leave message
      * @param listeners callbacks on the network thread, which must not block
      */
     public GossipNode(
@@ -99,7 +99,7 @@ public final class GossipNode implements SmartLifecycle, AutoCloseable {
         return running ? Optional.ofNullable(latest) : Optional.empty();
     }
 
-    /** Returns the known services. After a stop, returns those that were known last. */
+    /** Returns the known services. After a stop, returns the last known catalog. */
     public Catalog catalog() {
         GossipDiscovery node = latest;
         return node == null ? Catalog.EMPTY : node.catalog();
@@ -115,8 +115,8 @@ public final class GossipNode implements SmartLifecycle, AutoCloseable {
     }
 
     /**
-     * Tells other nodes that this node leaves, and closes it. Blocks until then, at most 1 s longer
-     * than the grace period.
+     * Sends the leave message and closes the node. Waits at most the grace period plus 1 s for the
+     * leave to complete.
      */
     @Override
     public synchronized void stop() {
@@ -136,7 +136,7 @@ public final class GossipNode implements SmartLifecycle, AutoCloseable {
         }
     }
 
-    /** Closes the node without telling other nodes. Does nothing after {@link #stop}. */
+    /** Closes the node without sending a leave message. Does nothing after {@link #stop}. */
     @Override
     public synchronized void close() {
         GossipDiscovery node = latest;
@@ -191,8 +191,8 @@ public final class GossipNode implements SmartLifecycle, AutoCloseable {
     }
 
     /**
-     * Returns whether the node can use a random port because all default ports are in use. It
-     * cannot if {@code advertise.port} is set, because that port mapping leads to a default port.
+     * Returns whether to fall back to a random port because all default ports are in use. Returns
+     * false if {@code advertise.port} is set, because that port is forwarded to a default port.
      */
     private boolean areDefaultPortsTaken(StartFailedException e) {
         BindConfig bind = config.bind();

@@ -10,7 +10,7 @@ import io.gossipdiscovery.spring.settings.InvalidGossipPropertyException;
 
 import java.util.function.Supplier;
 
-/** Reads the settings for encryption, and checks them. No message contains a key that is in use. */
+/** Maps and validates the encryption settings. Error messages never contain a configured key. */
 final class SecurityMapping {
     private SecurityMapping() {}
 
@@ -25,7 +25,7 @@ final class SecurityMapping {
         explained(isFile ? "security.key-file" : "security.key", new KeySource(config)::read);
     }
 
-    /** Shows the message of the core as the fix, because it says what to write instead. */
+    /** Rethrows a validation error as a property error, using its message as the suggested fix. */
     private static <T> T explained(String property, Supplier<T> creation) {
         try {
             return creation.get();

@@ -17,11 +17,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Waits at startup until this node knows another node and the services of all nodes it knows. After
- * the timeout, the application continues without them or, if it requires them, fails to start.
+ * Blocks startup until this node has found a peer and knows the services of all its peers. On
+ * timeout, startup continues, unless {@code join.required} is true and no peer was found.
  *
- * <p>This is the first runner of the application: other runners can call services. The web server
- * already answers, but Spring Boot reports readiness only after all runners.
+ * <p>This {@link ApplicationRunner} runs first, so later runners can call services. The web server
+ * already accepts requests, but Spring Boot reports readiness only after all runners.
  */
 public final class StartupJoin implements ApplicationRunner, Ordered {
     private static final Logger log = LoggerFactory.getLogger(StartupJoin.class);
@@ -37,7 +37,7 @@ public final class StartupJoin implements ApplicationRunner, Ordered {
     }
 
     /**
-     * Returns early if the node stops or the thread is interrupted.
+     * Waits for peers. Returns early if the node stops or the thread is interrupted.
      *
      * @throws InvalidGossipPropertyException if another node is required and none was found
      */

@@ -11,7 +11,7 @@ import io.gossipdiscovery.spring.settings.InvalidGossipPropertyException;
 
 import org.jspecify.annotations.Nullable;
 
-/** Replaces the timings of the preset by those that are set. */
+/** Overrides the preset's timings with explicitly configured properties. */
 final class TimingMapping {
     private TimingMapping() {}
 

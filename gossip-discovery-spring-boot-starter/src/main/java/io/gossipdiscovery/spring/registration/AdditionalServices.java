@@ -26,7 +26,7 @@ final class AdditionalServices {
     private AdditionalServices() {}
 
     /**
-     * @param main instance of the application itself, which has the same host and version
+     * @param main the application's main instance, which supplies the host, version and default id
      * @throws InvalidGossipPropertyException if a service is invalid
      */
     static List<GossipRegistration> create(GossipDiscoveryProperties properties, Instance main) {

@@ -21,13 +21,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 
-/** Describes this application as an instance that callers can use, from its settings. */
+/** Builds this application's service {@link Instance} from its properties. */
 public final class ApplicationInstance {
     private static final String NAME = "spring.application.name";
     private static final String SERVICE_NAME = PREFIX + ".service-name";
     private static final String HOST = PREFIX + ".registration.host";
 
-    /** Metadata that Spring Cloud LoadBalancer reads to prefer instances of its own zone. */
+    /** Metadata key that Spring Cloud LoadBalancer reads to prefer instances of its own zone. */
     private static final String ZONE = "zone";
 
     private static final String REGION = "region";

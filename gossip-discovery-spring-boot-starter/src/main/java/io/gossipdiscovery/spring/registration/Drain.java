@@ -24,8 +24,8 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>First announces all instances of this node as draining, and waits until every other node has
  * received that. Then waits {@link #LAST_CALLS} for callers that chose this instance just before.
- * If a replacement is still starting, callers need this instance until the replacement is up, so
- * the web server stays open for the whole of {@code shutdown.drain}. It never stays open longer.
+ * If another instance of the same service is still {@code STARTING}, waits the full {@code
+ * shutdown.drain} time instead. The total wait never exceeds that setting.
  */
 public final class Drain implements SmartLifecycle {
     private static final Duration LAST_CALLS = Duration.ofSeconds(1);
@@ -40,8 +40,6 @@ public final class Drain implements SmartLifecycle {
     private volatile boolean running;
 
     /**
-     * Creates a drain that does nothing before it is started.
-     *
      * @param limit longest delay of the shutdown; 0 for none
      */
     public Drain(GossipNode node, Duration limit, Environment environment) {
@@ -83,11 +81,11 @@ public final class Drain implements SmartLifecycle {
                                     () -> end(gossip, callback),
                                     rest.toNanos(),
                                     TimeUnit.NANOSECONDS);
-                            timer.shutdown(); // after the task
+                            timer.shutdown(); // the scheduled task still runs
                         });
     }
 
-    /** Returns how much longer the web server stays open after other nodes know that it drains. */
+    /** Returns how much longer to delay shutdown after announcing the DRAINING status. */
     private Duration rest(GossipDiscovery gossip, long start, Visibility seen) {
         if (seen.members() == 0 || limit.isZero()) {
             return Duration.ZERO;
@@ -111,7 +109,7 @@ public final class Drain implements SmartLifecycle {
                 .anyMatch(other -> other.instance().status() == InstanceStatus.STARTING);
     }
 
-    /** Withdraws the instances, because the web server refuses calls from now on. */
+    /** Deregisters the instances and lets the shutdown continue. */
     private static void end(GossipDiscovery gossip, Runnable callback) {
         try {
             gossip.replace(gossip.registered().stream().map(Instance::key).toList(), List.of());
@@ -125,7 +123,7 @@ public final class Drain implements SmartLifecycle {
         return running;
     }
 
-    /** Stops after this application's own registration, and before the web server. */
+    /** Stops after {@link GossipAutoServiceRegistration} and before the web server. */
     @Override
     public int getPhase() {
         return DEFAULT_PHASE - 1;

@@ -94,9 +94,9 @@ public final class GossipAutoServiceRegistration
     }
 
     /**
-     * Publishes the readiness. At startup, it also waits until other nodes know that the
-     * application is ready, because a deployment may stop the old instance as soon as this one is
-     * ready.
+     * Maps Spring's readiness state to the instance status. At startup, also waits until other
+     * nodes know that the application is ready, because a deployment may stop the old instance as
+     * soon as this one is ready.
      */
     @Override
     public void onApplicationEvent(AvailabilityChangeEvent<ReadinessState> event) {
@@ -117,7 +117,7 @@ public final class GossipAutoServiceRegistration
         return HIGHEST_PRECEDENCE;
     }
 
-    /** Returns the readiness before. */
+    /** Updates the readiness status and returns its previous value. */
     private synchronized InstanceStatus setReadiness(InstanceStatus now) {
         InstanceStatus before = readiness;
         readiness = now;

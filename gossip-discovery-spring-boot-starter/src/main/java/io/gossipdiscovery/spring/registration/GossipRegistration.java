@@ -24,12 +24,12 @@ public final class GossipRegistration implements Registration {
         current = new GossipServiceInstance(instance);
     }
 
-    /** Returns the instance with the status that the application gave it. */
+    /** Returns the instance with its own status, ignoring any operator override. */
     public Instance instance() {
         return current.instance();
     }
 
-    /** Replaces the instance. Other nodes see it after the next call to the service registry. */
+    /** Replaces the instance. Other nodes see the change once it is registered again. */
     public void update(Instance instance) {
         current = new GossipServiceInstance(instance);
     }

@@ -22,15 +22,15 @@ import java.util.Optional;
  * Registers instances of this application, so that other nodes find them.
  *
  * <p>An operator can override the status of an instance with {@link #setStatus}, for example
- * through the endpoint {@code serviceregistry}. The override ends with {@link #CANCEL_OVERRIDE}; an
- * instance that is {@code DRAINING} stays so. Thread-safe.
+ * through the endpoint {@code serviceregistry}. The override ends with {@link #CANCEL_OVERRIDE}.
+ * {@code DRAINING} takes precedence over an override. Thread-safe.
  */
 public final class GossipServiceRegistry
         implements ServiceRegistry<GossipRegistration>, SmartLifecycle {
-    /** Status that ends an override. */
+    /** Value for {@link #setStatus} that removes a status override. */
     public static final String CANCEL_OVERRIDE = "CANCEL_OVERRIDE";
 
-    /** Maximum time to wait until other nodes know an instance. Frozen nodes do not answer. */
+    /** Maximum wait for peers to acknowledge a registration, since a frozen peer never replies. */
     private static final Duration MAX_WAIT = Duration.ofSeconds(2);
 
     private static final Logger log = LoggerFactory.getLogger(GossipServiceRegistry.class);
@@ -48,7 +48,7 @@ public final class GossipServiceRegistry
      * Registers an instance, or replaces the one with the same service and id. If the node has not
      * started yet, the instance is registered when it starts.
      *
-     * @throws IllegalArgumentException if all instances of this node together are too large
+     * @throws IllegalArgumentException if this node's instances exceed the metadata size limit
      */
     @Override
     public synchronized void register(@Nullable GossipRegistration registration) {
@@ -72,7 +72,7 @@ public final class GossipServiceRegistry
                 .ifPresent(
                         running ->
                                 running.awaitVisible(1, MAX_WAIT)
-                                        .handle((seen, e) -> "ended") // also if the node stops
+                                        .handle((seen, e) -> "ended") // ignore errors, e.g. on stop
                                         .join());
     }
 
@@ -90,7 +90,7 @@ public final class GossipServiceRegistry
     /**
      * Overrides the status of a registered instance.
      *
-     * @param status name of an {@link InstanceStatus} in any case, or {@link #CANCEL_OVERRIDE}
+     * @param status case-insensitive {@link InstanceStatus} name, or {@link #CANCEL_OVERRIDE}
      * @throws IllegalArgumentException if the status is unknown or the instance is not registered
      */
     @Override

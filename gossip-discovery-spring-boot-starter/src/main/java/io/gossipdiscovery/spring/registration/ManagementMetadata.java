@@ -17,7 +17,7 @@ final class ManagementMetadata {
 
     private ManagementMetadata() {}
 
-    /** Returns the instance unchanged if the actuator has no web endpoints. */
+    /** Adds the actuator's port, path and scheme as metadata, if it has web endpoints. */
     static Instance addTo(Instance instance, Environment environment) {
         String port = environment.getProperty("local.management.port");
         if (port == null) {

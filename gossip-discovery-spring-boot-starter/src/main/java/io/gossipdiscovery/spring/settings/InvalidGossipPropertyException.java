@@ -24,7 +24,7 @@ public final class InvalidGossipPropertyException extends RuntimeException {
     }
 
     /**
-     * Creates a part of the node's configuration.
+     * Calls the supplier and reports an {@link IllegalArgumentException} as an invalid property.
      *
      * @throws InvalidGossipPropertyException with the given property if a value is out of bounds
      */

@@ -17,7 +17,7 @@ import java.util.UUID;
 
 /**
  * Keeps each {@code @SpringBootTest} in its own cluster, so that tests do not join other
- * applications. If the application sets a cluster name, its other settings apply, too.
+ * applications. If a cluster name is configured, no explicit setting is overridden.
  */
 public final class TestIsolation implements EnvironmentPostProcessor, Ordered {
     /** Property that Spring Boot sets in the environment of every {@code @SpringBootTest}. */
@@ -37,8 +37,8 @@ public final class TestIsolation implements EnvironmentPostProcessor, Ordered {
     }
 
     /**
-     * Without a cluster name, the node gets a random one and stays on loopback, whatever the other
-     * settings are. With a cluster name, it has no seeds by default. A second call changes nothing.
+     * If no cluster name is set, forces a random name, a loopback address and no seeds. Otherwise,
+     * if seeds are not set, defaults to no seeds and a random port. Idempotent.
      */
     public static void isolate(ConfigurableEnvironment environment) {
         MutablePropertySources sources = environment.getPropertySources();
