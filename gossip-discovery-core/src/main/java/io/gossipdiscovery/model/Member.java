@@ -61,7 +61,10 @@ public record Member(
         return metadata.map(NodeMetadata::instances).orElse(List.of());
     }
 
-    /** Returns the status for routing: a live member is SUSPECT if avoided, otherwise ALIVE. */
+    /**
+     * Returns the status used to route calls. A live member counts as SUSPECT if callers should
+     * avoid it, otherwise as ALIVE.
+     */
     public MemberStatus callerStatus() {
         if (!status.isLive()) {
             return status;

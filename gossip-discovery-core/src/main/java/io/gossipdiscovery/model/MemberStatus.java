@@ -5,7 +5,7 @@ package io.gossipdiscovery.model;
  * later status in this list wins (SWIM §4.2).
  */
 public enum MemberStatus {
-    /** Replies, as far as this node knows. */
+    /** The member answers probes, as far as this node knows. */
     ALIVE,
     /** The member failed a probe. It is declared dead unless it refutes the suspicion in time. */
     SUSPECT,

@@ -25,7 +25,10 @@ final class EventReceiver {
     /** Maximum number of publishers that this node remembers, including those that have ended. */
     static final int MAX_PUBLISHERS = MemberList.CAPACITY;
 
-    /** Minimum delay before announcing the last event number of a publisher that has ended. */
+    /**
+     * After a publisher dies, leaves or restarts, this node waits at least this long. Then it
+     * announces the number of the publisher's last event.
+     */
     private static final long MIN_DELAY_NANOS = 1_000_000_000L;
 
     private static final long MAX_DELAY_NANOS = 3_000_000_000L;

@@ -44,6 +44,9 @@ public final class FailureDetector {
     /** Number of members to which an unconfirmed, unrefuted suspicion is resent. */
     private static final int REPEAT_RECEIVERS = 8;
 
+    /** Average number of nodes in a large cluster that probe a suspect when its timeout expires. */
+    private static final int FINAL_PROBERS = 32;
+
     private final SwimContext context;
     private final Membership membership;
     private final MemberList members;
@@ -180,8 +183,20 @@ public final class FailureDetector {
             long probeNanos = localHealth.stretch(context.config().probe().probeNanos());
             long timeoutNanos = context.config().probe().timeoutNanos();
             decideIn(probeNanos + timeoutNanos, suspect, suspicion);
-            prober.probe(suspect);
+            if (isChosenToProbe()) {
+                prober.probe(suspect);
+            }
         }
+    }
+
+    /**
+     * Whether this node probes a suspect whose timeout has expired. The timeout expires on all
+     * nodes at once, so in a large cluster most of them wait for the result of the others.
+     */
+    private boolean isChosenToProbe() {
+        return members.clusterSize() <= FINAL_PROBERS
+                || prober.someMembersMayNotExist()
+                || context.random().nextInt(members.clusterSize()) < FINAL_PROBERS;
     }
 
     /** Probes a suspect that refused a connection of another node. Only a few nodes do this. */

@@ -33,6 +33,12 @@ final class Prober {
     /** While many nodes start, they are slow to reply. Probes then wait this many times longer. */
     private static final int GROWTH_FACTOR = 8;
 
+    /** While news spreads, a probe attempt waits one timeout for each this many members. */
+    private static final int MEMBERS_PER_TIMEOUT = 256;
+
+    /** News counts as spreading for this time after the last change of any member. */
+    private static final long NEWS_NANOS = 10_000_000_000L;
+
     /** Refused connections always count as evidence if at most this many members refuse. */
     private static final int MAX_REFUSALS = 2;
 
@@ -122,11 +128,26 @@ final class Prober {
 
     /** Returns the time for one attempt. It is longer if this node or the cluster is busy. */
     private long timeoutNanos() {
-        int factor = localHealth.stretchFactor();
-        if (members.isGrowing() && !someMembersMayNotExist()) {
-            factor = Math.max(factor, GROWTH_FACTOR);
-        }
+        int factor = Math.max(localHealth.stretchFactor(), clusterFactor());
         return Math.max(factor * config.timeoutNanos(), context.timers().busyNanos());
+    }
+
+    /**
+     * Returns how many times longer probes wait because other nodes are probably busy. Each false
+     * suspicion causes gossip on all nodes, so a large cluster must avoid them while it spreads
+     * news.
+     */
+    private int clusterFactor() {
+        if (someMembersMayNotExist()) {
+            return 1;
+        }
+        if (members.isGrowing()) {
+            return GROWTH_FACTOR;
+        }
+        boolean isSpreadingNews = context.now() - membership.lastChangeNanos() < NEWS_NANOS;
+        return isSpreadingNews
+                ? Math.min(GROWTH_FACTOR, members.clusterSize() / MEMBERS_PER_TIMEOUT)
+                : 1;
     }
 
     private void pingByUdp(Probe probe) {

@@ -182,7 +182,8 @@ public sealed interface Message {
     }
 
     /**
-     * Answers a ping to a {@code generation} that has ended: another process uses its address now.
+     * Reply to a ping that was meant for an earlier process at this address. {@code generation}
+     * identifies that process.
      */
     record Replaced(long sequence, long generation) implements Message {
         @Override

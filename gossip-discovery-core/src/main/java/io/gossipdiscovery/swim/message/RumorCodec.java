@@ -14,8 +14,8 @@ import java.util.List;
  */
 public final class RumorCodec {
     /**
-     * Maximum size of a rumor without metadata. The largest has three IPv6 nodes, two varints and
-     * the evidence: 100 bytes.
+     * Upper bound for the size of a rumor, not counting metadata. The largest, a {@link Rumor.Dead}
+     * with IPv6 addresses, needs 100 bytes.
      */
     private static final int MAX_SMALL_BYTES = 127;
 

@@ -97,7 +97,7 @@ public final class PropagationTracker {
         versionReceived(member, isEqualView ? members.self().metadataVersion() : version);
     }
 
-    /** A member sent this node's metadata, or only its version number, so it holds that version. */
+    /** Records that a member has this version of this node's metadata. */
     public void versionReceived(NodeId member, long version) {
         if (waits.isEmpty()
                 || members.getLive(member) == null

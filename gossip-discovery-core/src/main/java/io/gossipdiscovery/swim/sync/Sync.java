@@ -213,7 +213,7 @@ public final class Sync {
         responder.handleMetadataRequest(packet, request);
     }
 
-    /** Fetches the metadata of which a packet contained only the version number. */
+    /** If the packet announces metadata that this node lacks, asks the sender for it. */
     public void fetchMetadata(Packet packet) {
         boolean isUdpOnly = exchange != null && exchange.isUdpOnly();
         metadataFetcher.fetch(packet, isUdpOnly);
