@@ -150,8 +150,8 @@ public final class GossipDiscovery implements AutoCloseable {
     }
 
     /**
-     * Completes when this node knows another live node. If this node is closed earlier, it
-     * completes exceptionally.
+     * Returns a future that completes when this node knows another live node. The future fails if
+     * this node is closed first.
      */
     public CompletableFuture<Void> joined() {
         return node.joined();
@@ -204,8 +204,8 @@ public final class GossipDiscovery implements AutoCloseable {
     }
 
     /**
-     * Reports to a node that this application cannot connect to one of its instances. The node then
-     * logs a warning that the registered address may be wrong.
+     * Tells {@code owner} that this application cannot connect to the instance. The owner then logs
+     * a warning that the registered address may be wrong.
      */
     public void reportUnreachable(NodeId owner, Instance instance) {
         node.reportUnreachable(owner, instance.host(), instance.port());
@@ -233,7 +233,7 @@ public final class GossipDiscovery implements AutoCloseable {
         return node.leave(grace);
     }
 
-    /** Returns this node's key marks and the members that lag behind in a key rotation. */
+    /** Returns this node's key ids and the members that lag behind in a key rotation. */
     public EncryptionStatus encryption() {
         return node.encryption();
     }

@@ -122,7 +122,7 @@ public final class PacketCipher {
             if (startsWith(packet, WireFormat.MAGIC) && !keys.acceptsPlain()) {
                 throw new InvalidPacketException(Rejection.NOT_ENCRYPTED);
             }
-            return packet; // if it is from another program, the packet reader rejects it
+            return packet; // the packet reader rejects packets from other programs
         }
         if (packet.remaining() <= HEADER_BYTES + TAG_BYTES) {
             throw new InvalidPacketException(Rejection.TRUNCATED);
@@ -182,7 +182,7 @@ public final class PacketCipher {
                             encrypted, HEADER_BYTES, length, packet, PacketPrefix.CONTENT_AT);
                     return packet;
                 } catch (GeneralSecurityException e) {
-                    reason = Rejection.CORRUPT; // unless another key has the same mark
+                    reason = Rejection.CORRUPT; // another key with this mark may still work
                 }
             }
         }

@@ -42,7 +42,7 @@ public final class History implements SwimListener {
 
     private static final Duration REMEMBERED = Duration.ofHours(1);
 
-    /** A published event name is recorded at most once per interval of this length. */
+    /** Minimum time between two history entries for published events with the same name. */
     private static final Duration PUBLISHED_INTERVAL = Duration.ofMinutes(10);
 
     /** Maximum number of event names per {@link #PUBLISHED_INTERVAL}. Others are not recorded. */

@@ -142,7 +142,7 @@ final class MemberHistory {
      * @param before previous state of the member, or null if it is new or has restarted
      */
     private Status nextStatus(@Nullable Member before, Member after) {
-        // If the process is younger than this node, this node has seen all its changes.
+        // If the member started after this node, this node has seen all the member's changes.
         boolean sawStart = after.id().generation() >= history.self.generation();
         Instant since = before != null || sawStart ? history.now() : null;
         if (before != null && before.status() == after.status()) {

@@ -5,8 +5,8 @@ import java.util.List;
 /**
  * How a node encrypts its packets.
  *
- * @param keys marks of the keys that it accepts, or {@code plain} for no encryption. It encrypts
- *     with the first one
+ * @param keys marks of the keys that the node accepts, or {@code plain} for no encryption. The node
+ *     encrypts with the first one
  * @param membersWithoutLastKey live members whose last key differs from this node's last key, or
  *     that do not encrypt yet. During a key rotation, take the next step when this list is empty.
  *     Always empty if there is only one key

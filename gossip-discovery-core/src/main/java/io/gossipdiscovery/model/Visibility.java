@@ -1,9 +1,9 @@
 package io.gossipdiscovery.model;
 
 /**
- * How many other nodes know the latest metadata of this node. Counts only nodes that confirmed it.
+ * How many other nodes know the latest metadata of this node. Counts only confirmed receipts.
  *
- * @param seen number of nodes that confirmed it
+ * @param seen number of nodes that confirmed receiving the metadata
  * @param members number of other live nodes
  */
 public record Visibility(int seen, int members) {

@@ -48,7 +48,7 @@ public final class Messaging {
      */
     static final long BYTES_PER_SECOND = 8L << 20;
 
-    /** The rate limit charges each event for at least this many peers, even in small clusters. */
+    /** Minimum number of peers that the rate limit assumes, even in smaller clusters. */
     private static final int MIN_MEMBERS = 8;
 
     /** Per-event overhead that the rate limit adds to the payload size. */

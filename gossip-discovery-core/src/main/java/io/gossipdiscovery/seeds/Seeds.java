@@ -21,7 +21,7 @@ public final class Seeds implements SeedSource {
 
     private final List<Source> sources;
 
-    /** Creates seeds from sources. Logs and answers name a source by its {@code toString}. */
+    /** Combines the sources. Logs and {@link #answers} name each by its {@code toString}. */
     public Seeds(List<? extends SeedSource> sources) {
         this.sources = sources.stream().map(Source::new).toList();
     }

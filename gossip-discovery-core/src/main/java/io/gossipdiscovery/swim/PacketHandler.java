@@ -32,8 +32,8 @@ import java.util.function.Function;
 /** Handles a packet in three steps: read it, merge its rumors, answer its message. */
 final class PacketHandler {
     /**
-     * Maximum number of rumors in a packet that is gossiped further. The rumors of a larger packet
-     * are only merged, because other nodes already know them.
+     * If a packet has more rumors than this, they are merged but not gossiped, because other nodes
+     * already know them.
      */
     static final int MAX_GOSSIPED_RUMORS = 80;
 
@@ -206,8 +206,8 @@ final class PacketHandler {
     }
 
     /**
-     * Probes the sender of a UDP-only sync request if it has never answered a probe. Its UDP-only
-     * requests are ignored until it answers.
+     * Probes the sender of a UDP-only sync request if that sender has never answered a probe. Such
+     * requests are ignored until the sender answers.
      */
     private void probeIfUnproven(Packet packet, Message.SyncRequest request) {
         MemberState asker = members.getLive(packet.sender());
@@ -217,8 +217,8 @@ final class PacketHandler {
     }
 
     /**
-     * Sends a node its own status if that is SUSPECT or DEAD, so that the node can refute it. If an
-     * ended process at its address had a higher generation, sends that status, so that the node
+     * Tells a peer that it is considered SUSPECT or DEAD, so that the peer can refute the rumor.
+     * Also reports an ended process with the peer's address and a higher generation. The peer then
      * raises its own generation.
      */
     private void sendStatusIfSuspect(NodeId node) {

@@ -41,8 +41,8 @@ public final class EventLoopThread implements Executor, AutoCloseable {
             new PreferHeapByteBufAllocator(UnpooledByteBufAllocator.DEFAULT);
 
     static {
-        // Gives Netty a random machine id for the names of its channels. Otherwise it searches all
-        // network interfaces for a MAC address, and logs a warning if there is none.
+        // Give Netty a random machine id for channel names. Otherwise, Netty searches all network
+        // interfaces for a MAC address, and logs a warning if there is none.
         byte[] id = new byte[8];
         new Random().nextBytes(id);
         String text = HexFormat.ofDelimiter(":").formatHex(id);

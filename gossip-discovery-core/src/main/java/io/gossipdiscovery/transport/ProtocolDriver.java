@@ -46,8 +46,8 @@ public final class ProtocolDriver implements TransportListener {
     private static final long LATE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     /**
-     * After a late wake-up, timers are deferred until this many event loop iterations in a row read
-     * no packet. One is too few: accepting and reading a TCP connection takes two.
+     * Number of consecutive event loop iterations without a packet before late timers run. One is
+     * too few: accepting and reading a TCP connection takes two.
      */
     private static final int EMPTY_TURNS = 3;
 

@@ -101,7 +101,7 @@ final class EventReceiver {
         Feed feed = feeds.get(ended.publisher());
         if (feed == null) {
             if (ended.ageMillis() > ageMillis(0)) {
-                return; // its last event was published before this node started
+                return; // the publisher's last event predates this node's start
             }
             feed = new Feed(1);
             feeds.put(ended.publisher(), feed);

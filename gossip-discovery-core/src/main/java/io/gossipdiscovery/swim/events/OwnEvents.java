@@ -36,7 +36,7 @@ final class OwnEvents {
         return latest;
     }
 
-    /** Drops all events, so that members that do not have them learn that they are lost. */
+    /** Drops all events. Members that still lack any of them will learn of the loss. */
     void dropAll(long nowNanos) {
         entries.clear();
         bytes = 0;
@@ -52,7 +52,10 @@ final class OwnEvents {
         return entries.isEmpty() ? latest + 1 : entries.firstKey();
     }
 
-    /** Returns the first event number since {@code nanos}, or 1 if that event may be dropped. */
+    /**
+     * Returns the number of the first event published since {@code nanos}. Returns 1 if that event
+     * may have been dropped.
+     */
     long firstSince(long nanos) {
         if (droppedNanos >= nanos) {
             return 1;
@@ -61,7 +64,10 @@ final class OwnEvents {
         return oldest() + earlier;
     }
 
-    /** Returns as many events as fit, but at least one if there is any. */
+    /**
+     * Returns the stored events that fit in {@code roomBytes}, starting at number {@code first}.
+     * Includes the earliest of these events even if it is too large.
+     */
     List<Message.EventItem> from(long first, int roomBytes) {
         List<Message.EventItem> items = new ArrayList<>();
         int left = roomBytes;

@@ -172,7 +172,7 @@ final class Publisher {
     private void ask(NodeId to, Receiver receiver) {
         receiver.questions++;
         receiver.isAsked = true;
-        boolean triesOther = receiver.questions % 2 == 0; // as one transport may be blocked
+        boolean triesOther = receiver.questions % 2 == 0; // alternate: UDP or TCP may be blocked
         boolean isTcp = receiver.usesTcp != triesOther;
         send(isTcp, to, receiver, events.latest() + 1, true, List.of());
     }

@@ -24,9 +24,7 @@ import io.gossipdiscovery.swim.runtime.SwimContext;
  * probe starts at once.
  */
 public final class FailureDetector {
-    /**
-     * Average number of nodes that probe a member after it refused a connection of another node.
-     */
+    /** Average number of nodes that probe a suspect to verify a reported connection refusal. */
     static final int VERIFIERS = 10;
 
     /**
@@ -199,7 +197,7 @@ public final class FailureDetector {
                 || context.random().nextInt(members.clusterSize()) < FINAL_PROBERS;
     }
 
-    /** Probes a suspect that refused a connection of another node. Only a few nodes do this. */
+    /** Probes a suspect to verify a reported connection refusal. Only a few nodes do this. */
     private void verifyRefusal(MemberState suspect, Suspicion suspicion) {
         if (suspect.contact().hasAcceptedTcp
                 && !suspicion.isRefusedReporter(members.self().id())
@@ -211,7 +209,7 @@ public final class FailureDetector {
     public void handleAck(Packet packet, Message.Ack ack) {
         MemberState member = members.getLive(packet.sender());
         if (member != null && packet.transport() == TransportKind.TCP) {
-            member.contact().hasAcceptedTcp = true; // this answers a ping by TCP
+            member.contact().hasAcceptedTcp = true; // a TCP ack means that a TCP ping arrived
         }
         prober.handleAck(packet, ack.sequence());
         indirectProbes.handleAck(ack.sequence());
@@ -225,12 +223,12 @@ public final class FailureDetector {
         indirectProbes.handleRequest(packet, request);
     }
 
-    /** Handles the reply that the pinged process has ended and a later one uses its address. */
+    /** Handles a reply saying that a new process has replaced the pinged one. */
     public void handleReplaced(NodeId sender, Message.Replaced replaced) {
         prober.handleReplaced(sender, replaced);
     }
 
-    /** A TCP connection was accepted. The machine works, but its process may be frozen. */
+    /** Records an accepted TCP connection. The peer's host is up, but its process may be frozen. */
     public void tcpAccepted(Address address) {
         prober.tcpAccepted(address);
     }

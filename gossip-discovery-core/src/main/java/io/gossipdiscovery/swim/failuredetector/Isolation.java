@@ -25,7 +25,9 @@ final class Isolation {
     /** Minimum cluster size for isolation. In a smaller one, all peers may really be dead. */
     private static final int MIN_CLUSTER_SIZE = 4;
 
-    /** The isolation ends when more members than this, or over half of the ALIVE ones, answered. */
+    /**
+     * Isolation ends once more members than this have answered, or over half of all ALIVE members.
+     */
     private static final int MAX_ANSWERS = 2;
 
     private final SwimContext context;
@@ -61,7 +63,7 @@ final class Isolation {
         return answeredNanos >= nanos;
     }
 
-    /** Records a failed probe whose target may not exist. It cannot start an isolation. */
+    /** Records a failed probe of a possibly fake member. Such failures never start an isolation. */
     void doubtfulProbeFailed() {
         doubtfulProbes++;
     }

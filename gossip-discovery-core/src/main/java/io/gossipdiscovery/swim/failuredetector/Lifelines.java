@@ -69,7 +69,7 @@ final class Lifelines {
             return;
         }
         if (change.member() == members.self() && !members.self().isLive()) {
-            // The nodes that watch this one must know that it leaves, or they would probe it.
+            // Tell the watchers that this node is leaving, so that they do not probe it.
             neighbours(false).forEach(watcher -> sender.sendOwnStatus(watcher.id()));
             return;
         }
@@ -105,7 +105,7 @@ final class Lifelines {
         }
     }
 
-    /** A lifeline was closed by the other side, or could not be opened. */
+    /** Handles a closed or failed lifeline: probes the member and schedules a reconnect. */
     void broken(Address to) {
         NodeId target = open.remove(to);
         if (target != null) {
@@ -127,7 +127,7 @@ final class Lifelines {
                 Comparator.comparingLong(
                         member -> {
                             long distance = member.ringPosition() - own;
-                            // Shifted, so that the numbers sort as unsigned ones.
+                            // Adding MIN_VALUE sorts the distances as unsigned numbers.
                             return (isAfter ? distance : -distance) + Long.MIN_VALUE;
                         });
         List<MemberState> nearest = new ArrayList<>();

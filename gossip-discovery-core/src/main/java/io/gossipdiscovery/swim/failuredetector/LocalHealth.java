@@ -27,7 +27,7 @@ final class LocalHealth {
         set(Math.max(score - 1, 0));
     }
 
-    /** The factor by which timeouts are longer than configured. */
+    /** Returns the multiplier for configured timeouts: 1 if this node is healthy. */
     int stretchFactor() {
         return score + 1;
     }

@@ -30,10 +30,13 @@ final class Prober {
     /** After a refused TCP connection, wait at least {@code timeout / 5} for a UDP reply. */
     static final int MIN_REFUSAL_WAIT_DIVISOR = 5;
 
-    /** While many nodes start, they are slow to reply. Probes then wait this many times longer. */
+    /** Probe timeout multiplier while many nodes are starting and therefore reply slowly. */
     private static final int GROWTH_FACTOR = 8;
 
-    /** While news spreads, a probe attempt waits one timeout for each this many members. */
+    /**
+     * While rumors spread, the probe timeout multiplier is the cluster size divided by this value,
+     * at most {@link #GROWTH_FACTOR}.
+     */
     private static final int MEMBERS_PER_TIMEOUT = 256;
 
     /** News counts as spreading for this time after the last change of any member. */
@@ -42,10 +45,10 @@ final class Prober {
     /** Refused connections always count as evidence if at most this many members refuse. */
     private static final int MAX_REFUSALS = 2;
 
-    /** Refused connections always count as evidence up to this fraction of live members. */
+    /** Refusals always count as evidence if at most this fraction of live members refuse. */
     private static final double MAX_REFUSED_SHARE = 0.2;
 
-    /** If many members refuse connections, this many must answer for the refusals to count. */
+    /** Number of members that must answer probes before widespread refusals count as evidence. */
     private static final int NEEDED_ANSWERS = 2;
 
     /** Refused connections and probe replies count as recent for this many probe intervals. */
@@ -211,7 +214,7 @@ final class Prober {
         return sinceNanos <= 2 * localHealth.stretch(config.intervalNanos());
     }
 
-    /** The target or a helper answered. */
+    /** Ends a probe successfully because the target answered, directly or through a helper. */
     void handleAck(Packet packet, long sequence) {
         Probe probe = bySequence.get(sequence);
         if (probe == null) {
@@ -232,7 +235,7 @@ final class Prober {
         context.listeners().notify(l -> l.probeEnded(report));
     }
 
-    /** A helper reports that the target did not answer it. */
+    /** Records that a helper got no reply from the target. */
     void handleNack(NodeId helper, long sequence) {
         Probe probe = bySequence.get(sequence);
         if (probe != null && probe.silentHelpers.removeIf(it -> it.id().equals(helper))) {
@@ -271,8 +274,8 @@ final class Prober {
     }
 
     /**
-     * Handles a refused connection. It counts only if an earlier connection to the same process
-     * worked, and if UDP is not answered either: a firewall refuses connections, too.
+     * Handles a refused connection. Firewalls also refuse, so the refusal counts only if the
+     * process accepted a connection earlier and now does not answer by UDP.
      */
     void tcpRefused(Address address) {
         MemberState member = members.get(address);
@@ -322,7 +325,8 @@ final class Prober {
 
     /**
      * Whether refused connections are evidence. If many members refuse at once, a firewall or this
-     * node's network is the more likely cause. Then two members must have answered recently.
+     * node's network is the more likely cause. In that case, refusals count only if two members
+     * have answered recently.
      */
     private boolean isRefusalCredible() {
         long sinceNanos = context.now() - RECENT_INTERVALS * config.intervalNanos();

@@ -59,7 +59,9 @@ public final class Gossiper {
      */
     private boolean hasJoined;
 
-    /** The queue has a refutation by this node. The next round ignores the byte limit. */
+    /**
+     * Whether this node's own refutation is queued. If so, the next round ignores the byte limit.
+     */
     private boolean isUrgent;
 
     public Gossiper(SwimContext context, MemberList members, PacketSender sender) {
@@ -119,9 +121,9 @@ public final class Gossiper {
     }
 
     /**
-     * Sends a rumor directly to many members. If all members get it, they do not gossip it, so it
-     * is sent twice in case of packet loss. If the fan-out covers all members, the next gossip
-     * round sends the second copy.
+     * Sends a rumor directly to many members. A rumor sent to all members is not forwarded, so this
+     * node sends it twice in case of packet loss. If the fan-out covers all members, the next
+     * gossip round sends the second copy.
      */
     private void announce(Rumor news) {
         boolean isComplete = members.live().size() <= MAX_DIRECT;

@@ -66,7 +66,7 @@ public final class PacketSender {
         return config.packetBytes() - MAX_OVERHEAD_BYTES;
     }
 
-    /** Returns the rumor itself if it fits a UDP packet, otherwise only its version. */
+    /** Returns the metadata if it fits in a UDP packet, otherwise a rumor with only the version. */
     public Rumor fitUdp(Rumor.Metadata metadata) {
         return metadata.content().length <= udpRoom()
                 ? metadata

@@ -20,7 +20,7 @@ import java.util.TreeSet;
  * replaces the older one of the same kind about the same member.
  */
 final class RumorQueue {
-    /** One status rumor and one metadata rumor for each member. */
+    /** Maximum number of rumors: two per member. Above it, the lowest-priority rumor is dropped. */
     static final int CAPACITY = 2 * MemberList.CAPACITY;
 
     /** After this many rumors that do not fit, the packet counts as full. */

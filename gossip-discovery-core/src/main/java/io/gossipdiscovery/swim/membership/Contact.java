@@ -8,7 +8,7 @@ import io.gossipdiscovery.swim.runtime.Timers;
  * Written by the failure detector and by the code that sends and receives packets.
  */
 public final class Contact {
-    /** The member has answered a probe. Its address is real, so it may receive large answers. */
+    /** Whether the member has answered a probe. If so, large replies to its address are safe. */
     public boolean hasAnswered;
 
     /** The member has accepted a TCP connection. If false, refused connections are ignored. */
@@ -17,13 +17,13 @@ public final class Contact {
     /** When the member last answered a probe, or {@link Timers#NEVER}. */
     public long answeredNanos = Timers.NEVER;
 
-    /** When a TCP connection was last refused, or {@link Timers#NEVER} if it has answered since. */
+    /** When the member last refused TCP. Reset to {@link Timers#NEVER} when a probe succeeds. */
     public long refusedNanos = Timers.NEVER;
 
     /** When a probe last failed, or {@link Timers#NEVER} if the member has replied since. */
     public long probeFailedNanos = Timers.NEVER;
 
-    /** When this node last sent the member its own status, because it was not ALIVE. */
+    /** When this node last told the member that the member is not considered ALIVE. */
     public long correctedNanos = Timers.NEVER;
 
     private final Traffic udp = new Traffic();

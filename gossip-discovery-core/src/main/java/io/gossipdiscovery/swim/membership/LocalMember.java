@@ -28,7 +28,10 @@ public final class LocalMember {
     /** Number of metadata changes that may be sent without a pause, for example at startup. */
     static final int CHANGE_BURST = 4;
 
-    /** Burst limit for urgent metadata changes, after which an instance is no longer UP. */
+    /**
+     * Burst limit for urgent metadata changes: those that remove an UP instance or change its
+     * status. Further changes are delayed.
+     */
     static final int URGENT_CHANGE_BURST = 32;
 
     /**
@@ -136,7 +139,7 @@ public final class LocalMember {
                 && rumor.compareTo(self.id.generation(), self.incarnation, self.status) < 0;
     }
 
-    /** If another process changed the metadata of this node, restores it with a higher version. */
+    /** Republishes this node's metadata if a rumor claims a higher version than the real one. */
     public void merge(Rumor.Metadata rumor) {
         if (isLeaving()
                 || !rumor.about().equals(self.id)
@@ -153,8 +156,8 @@ public final class LocalMember {
     }
 
     /**
-     * Takes a generation above the given one, which another process at this node's address has
-     * used. Usually that was an earlier start of this application, whose clock was ahead.
+     * Raises this node's generation above one that another process used at this address. Usually
+     * that process was an earlier run of this application with a clock that was ahead.
      */
     public void takeGenerationAbove(long generation) {
         if (generation > self.id.generation()) {
@@ -236,7 +239,7 @@ public final class LocalMember {
         return Objects.requireNonNull(self.metadata(), "the node has not started");
     }
 
-    /** Whether an instance that received calls so far is not UP any more. */
+    /** Returns whether any UP instance was removed or changed its status. */
     private static boolean mustStopCalls(List<Instance> before, List<Instance> after) {
         Map<Instance.Key, InstanceStatus> next = new HashMap<>();
         after.forEach(instance -> next.put(instance.key(), instance.status()));

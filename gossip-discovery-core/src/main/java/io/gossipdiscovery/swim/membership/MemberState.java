@@ -97,14 +97,14 @@ public final class MemberState {
         return contact;
     }
 
-    /** The member's labels and instances, or null if this node has not received it yet. */
+    /** Returns the member's labels and instances, or null if they have not arrived yet. */
     public @Nullable NodeMetadata metadata() {
         return metadata;
     }
 
     /**
-     * Version of the latest metadata that this node has received, or 0 if there was none. If there
-     * was no room for it, {@link #metadata} is older or null.
+     * Returns the latest metadata version received, or 0 if none. If the memory limit rejected that
+     * version, {@link #metadata} is older or null.
      */
     public long metadataVersion() {
         if (refused != null) {
@@ -129,7 +129,7 @@ public final class MemberState {
         return new Rumor.Metadata(id, version, encodedMetadata);
     }
 
-    /** The status as a rumor. */
+    /** Returns the member's current status as a rumor. */
     public Rumor.StatusRumor statusRumor(long nowNanos) {
         // Rounded up, so that no node remembers a dead member longer than the one that reports it.
         long ageSeconds =
@@ -152,7 +152,7 @@ public final class MemberState {
                 : new Rumor.Alive(id, incarnation);
     }
 
-    /** An immutable copy for the rest of the application. */
+    /** Returns an immutable copy of the member's state. */
     public Member snapshot() {
         if (snapshot == null) {
             boolean isFlapping = flapPenalty != null && flapPenalty.isFlapping();
@@ -185,9 +185,9 @@ public final class MemberState {
     }
 
     /**
-     * What this member adds to {@link MemberList#viewHash}: 0 if it is DEAD or LEFT, and the same
-     * for SUSPECT as for ALIVE. So the hashes of two nodes can be equal although only one of them
-     * suspects a member or still remembers a dead one.
+     * Returns this member's contribution to {@link MemberList#viewHash}, or 0 if DEAD or LEFT.
+     * SUSPECT and ALIVE hash equally. Two view hashes can therefore match even if only one node
+     * suspects a member or remembers a dead one.
      */
     public long hash() {
         if (!isLive()) {

@@ -210,8 +210,8 @@ public final class Membership {
     }
 
     /**
-     * Declares a suspect dead if it refused the connections of two nodes, or of one in a cluster of
-     * two. Returns whether it is dead.
+     * Declares a suspect dead if two nodes reported refused connections. In a two-node cluster, one
+     * report is enough. Returns whether the suspect was declared dead.
      */
     public boolean declareDeadIfProven(MemberState suspect, Suspicion suspicion) {
         List<NodeId> reporters = suspicion.refusedReporters();

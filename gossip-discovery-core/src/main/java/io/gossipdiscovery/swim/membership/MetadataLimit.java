@@ -55,7 +55,10 @@ final class MetadataLimit {
         return bytes <= SMALL_BYTES ? 0 : bytes;
     }
 
-    /** Whether there is room for metadata of this size in place of what the member has now. */
+    /**
+     * Returns whether metadata of this size can replace the member's current metadata. If memory is
+     * short, first frees the large metadata of DEAD and LEFT members.
+     */
     boolean hasRoom(MemberState member, int countedBytes) {
         int moreBytes = countedBytes - member.countedMetadataBytes();
         if (moreBytes <= 0 || moreBytes <= freeBytes()) {

@@ -63,8 +63,8 @@ public final class Suspicion {
     }
 
     /**
-     * Sets the timeouts to a multiple of the configured ones, in case this node, which reports the
-     * suspicion, is the faulty one.
+     * Sets the timeouts to {@code factor} times the configured values. This protects the suspect in
+     * case this node is the faulty one.
      */
     public void stretch(int factor) {
         minimumNanos = config.minimum().toNanos() * factor;
@@ -115,7 +115,7 @@ public final class Suspicion {
         return isFrozen ? FailureEvidence.FROZEN : FailureEvidence.NO_REPLY;
     }
 
-    /** The suspicion as a rumor, with the strongest evidence and a node that saw it. */
+    /** Returns the suspicion as a rumor, with the strongest evidence and one reporter. */
     Rumor.Suspect rumor(NodeId suspect, long incarnation) {
         NodeId reporter = refusedReporters.isEmpty() ? reporters.get(0) : refusedReporters.get(0);
         return new Rumor.Suspect(suspect, incarnation, reporter, evidence());
@@ -144,8 +144,8 @@ public final class Suspicion {
     }
 
     /**
-     * {@code max(min, max − (max − min) · ln(c + 1) / ln(k + 1))} for c confirmations of k
-     * expected. If none are expected, the minimum applies.
+     * Returns the timeout: {@code max(min, max − (max − min) · ln(c + 1) / ln(k + 1))} for c
+     * confirmations of k expected. If none are expected, the minimum applies.
      */
     static long timeoutNanos(int confirmed, int expected, long minimum, long maximum) {
         if (expected < 1) {

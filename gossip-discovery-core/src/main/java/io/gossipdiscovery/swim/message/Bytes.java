@@ -92,7 +92,7 @@ final class Bytes {
         return value;
     }
 
-    /** A byte of which only the lowest bit counts. */
+    /** Writes or reads a boolean as one byte. Reading uses only the lowest bit. */
     boolean flag(boolean value) {
         return (int8(value ? 1 : 0) & 1) != 0;
     }
@@ -101,7 +101,7 @@ final class Bytes {
         return int16(value) & 0xffff;
     }
 
-    /** A number of at most nine bytes with seven bits each, so it is never negative. */
+    /** Writes or reads a non-negative number in one to nine bytes, seven bits per byte. */
     long varint(long value) {
         if (!isReading) {
             writeVarint(buffer, value);
@@ -133,19 +133,22 @@ final class Bytes {
         return copy;
     }
 
-    /** An event number, at most {@link WireFormat#MAX_COUNTER} so that it cannot overflow. */
+    /**
+     * Writes or reads an event number. {@link WireFormat#MAX_COUNTER} limits the value to prevent
+     * overflow.
+     */
     long counter(long value) {
         return varint(value, WireFormat.MAX_COUNTER);
     }
 
-    /** A constant of an enum. Numbers from later versions are read as {@code unknown}. */
+    /** Writes or reads an enum constant. Unrecognized ordinals are read as {@code unknown}. */
     <T extends Enum<T>> T constant(T value, T unknown) {
         T[] all = value.getDeclaringClass().getEnumConstants();
         int number = int8(value.ordinal());
         return 0 <= number && number < all.length ? all[number] : unknown;
     }
 
-    /** An array without its length. */
+    /** Writes or reads a byte array without a length prefix. */
     private byte[] array(byte[] value, int length) {
         if (!isReading) {
             buffer.put(value);
@@ -157,19 +160,19 @@ final class Bytes {
         return read;
     }
 
-    /** All bytes to the end of the buffer. */
+    /** Writes the array without a length prefix, or reads all remaining bytes. */
     byte[] rest(byte[] value) {
         return array(value, buffer.remaining());
     }
 
-    /** A nullable byte array, encoded as {@code length + 1} and the bytes, or as 0 for null. */
+    /** Writes or reads a byte array as {@code length + 1} and the bytes, or as 0 for null. */
     byte @Nullable [] payload(byte @Nullable [] value) {
         byte[] payload = value == null ? new byte[0] : value;
         long sizePlusOne = varint(value == null ? 0 : value.length + 1, Limits.PAYLOAD_BYTES + 1);
         return sizePlusOne == 0 ? null : array(payload, (int) sizePlusOne - 1);
     }
 
-    /** A payload that is not null. */
+    /** Writes or reads a non-null payload. An encoded null is read as {@code value}. */
     byte[] content(byte[] value) {
         return Objects.requireNonNullElse(payload(value), value);
     }
@@ -183,14 +186,14 @@ final class Bytes {
     }
 
     /**
-     * A text of at most {@link Limits#NAME_BYTES}. Interned, because many members use the same
-     * names.
+     * Writes or reads a name of at most {@link Limits#NAME_BYTES} bytes. Interns the result,
+     * because many members use the same names.
      */
     String name(String value) {
         return text(value, Limits.NAME_BYTES).intern();
     }
 
-    /** Labels of a node, or metadata of an instance. */
+    /** Writes or reads a string map: node labels or instance metadata. */
     SortedMap<String, String> texts(SortedMap<String, String> value) {
         SortedMap<String, String> copy = new TreeMap<>();
         Iterator<Map.Entry<String, String>> entries = value.entrySet().iterator();
@@ -236,7 +239,7 @@ final class Bytes {
         return new NodeId(address, int64(value.generation()));
     }
 
-    /** A node at the end of the buffer, or nothing for null. */
+    /** Writes or reads an optional node id as the last field. Null takes no bytes. */
     @Nullable NodeId lastNode(@Nullable NodeId value) {
         if (isReading) {
             return buffer.hasRemaining() ? node(ANY_NODE) : null;

@@ -4,7 +4,7 @@ import io.gossipdiscovery.model.Limits;
 
 /** Writes and reads events, and limits the size of messages between applications. */
 public final class EventCodec {
-    /** Upper limit for an item without its name and payload: a node and two numbers. */
+    /** Maximum bytes of an item, excluding name and payload. Covers a node id and two numbers. */
     private static final int MAX_ITEM_BYTES = 1 + WireFormat.MAX_NODE_BYTES + 2 * 9;
 
     private static final Message.Published ANY_EVENT = new Message.Published("name", new byte[0]);

@@ -42,7 +42,10 @@ public sealed interface Rumor {
             return 0;
         }
 
-        /** Positive if this rumor wins over the given status, negative if it loses, 0 if equal. */
+        /**
+         * Returns a positive number if this rumor overrides the given status, a negative number if
+         * this rumor is outdated, or 0 if they are equal.
+         */
         default int compareTo(long generation, long incarnation, MemberStatus status) {
             if (about().generation() != generation) {
                 return Long.compare(about().generation(), generation);

@@ -16,7 +16,7 @@ public final class Timers {
     /** A time before all others, for things that have not happened yet. */
     public static final long NEVER = Long.MIN_VALUE / 2;
 
-    /** If a timer is late, the machine counts as busy for this many times the delay. */
+    /** After a late timer, the machine counts as busy for the delay multiplied by this factor. */
     private static final int BUSY_FACTOR = 10;
 
     private final TreeSet<Timer> timers = new TreeSet<>();

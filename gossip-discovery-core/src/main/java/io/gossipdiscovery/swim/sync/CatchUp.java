@@ -33,11 +33,11 @@ final class CatchUp {
     private static final int LAST_ROUNDS = 8;
 
     /**
-     * After this many different hashes in a row, this node syncs although the view still changes.
+     * Maximum number of consecutive hash changes that postpone a sync. Then this node syncs anyway.
      */
     private static final int MAX_CHANGES = 5;
 
-    /** Each round without a reply doubles the pause, up to this many times. */
+    /** Maximum number of doublings of the pause between rounds, one per unanswered round. */
     private static final int MAX_BACKOFF = 3;
 
     private final SwimContext context;
@@ -48,7 +48,7 @@ final class CatchUp {
     private int roundsLeft;
     private int backoff;
 
-    /** The member that the last round pinged, until it replies. */
+    /** The member pinged in the last round, or null once that member has replied. */
     private @Nullable NodeId asked;
 
     private long lastHash;

@@ -26,10 +26,12 @@ public final class Joiner {
     /** Maximum number of seeds, and of former members, that are tried in one round. */
     static final int MAX_ADDRESSES_PER_ROUND = 16;
 
-    /** With peers, the pause between rounds grows by one interval per this many members. */
+    /**
+     * Number of members that add one interval to the pause between rounds, once peers are known.
+     */
     private static final int MEMBERS_PER_INTERVAL = 32;
 
-    /** Without peers, every n-th round asks the seeds by TCP, as UDP may be blocked. */
+    /** Number of rounds per TCP attempt while this node has no peers. UDP may be blocked. */
     private static final int ROUNDS_PER_TCP_ROUND = 3;
 
     private static final int INITIAL_ROUNDS = 10;

@@ -23,7 +23,8 @@ final class MetadataFetcher {
     private static final int MAX_OWNERS_BY_UDP = 32;
 
     /**
-     * Maximum number of members in a request by TCP. The rest is requested when announced again.
+     * Maximum number of members in a TCP request. Metadata of further members is requested when its
+     * version is announced again.
      */
     private static final int MAX_OWNERS_BY_TCP = 4_096;
 
@@ -40,7 +41,7 @@ final class MetadataFetcher {
         this.sender = sender;
     }
 
-    /** Asks the sender of a packet for the metadata that it announced and that we do not have. */
+    /** Asks the packet's sender for any announced metadata that this node lacks. */
     void fetch(Packet packet, boolean isUdpOnly) {
         List<NodeId> missing = new ArrayList<>();
         for (Rumor rumor : packet.rumors()) {

@@ -89,8 +89,8 @@ public final class PropagationTracker {
     }
 
     /**
-     * A member reported which version of this node's metadata it holds, and the hash of its view.
-     * If the views are equal, it holds the latest version.
+     * Records which version of this node's metadata a member holds. If the view hashes match, the
+     * member is assumed to hold the latest version.
      */
     public void heldVersionReceived(NodeId member, long version, long viewHash) {
         boolean isEqualView = viewHash == members.viewHash();

@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
  * differ for longer than news needs to spread, one node asks the other for exactly what differs.
  */
 public final class Sync {
-    /** Each sync that changes nothing doubles the pause between syncs, up to this many times. */
+    /** Maximum number of doublings of the pause between syncs, one per sync without effect. */
     private static final int MAX_BACKOFF = 5;
 
-    /** Sync after this many intervals without an equal view, even while news keeps arriving. */
+    /** Number of intervals without a matching view before this node syncs despite new rumors. */
     private static final int MAX_INTERVALS_WITHOUT_MATCH = 2;
 
     private final SwimContext context;
@@ -94,9 +94,9 @@ public final class Sync {
             return;
         }
         boolean isAlone = members.live().isEmpty();
-        // A seed answers the first ping with a pull. Do not add it until its sync reply arrives, or
-        // all new nodes would probe a busy seed and declare it dead. If syncs failed on every
-        // transport, add it anyway, so that probes can diagnose the failure.
+        // A seed answers the first ping with a pull. Add the seed only after its sync reply, or all
+        // new nodes would probe a busy seed and declare it dead. If syncs failed on every
+        // transport, add the seed anyway, so that probes can diagnose the failure.
         boolean waitsForReply =
                 isAlone
                         && packet.message() instanceof Message.Pull
@@ -199,7 +199,7 @@ public final class Sync {
         responder.handleRequest(packet, request);
     }
 
-    /** Sends back what the other member lacks. The rumors in its reply are merged already. */
+    /** Sends back what the sync partner lacks. The caller has already merged the reply's rumors. */
     public void handleReply(Packet packet, Message.SyncReply reply) {
         if (exchange != null && !membership.localMember().isLeaving()) {
             exchange.handleReply(packet, reply);
@@ -213,7 +213,7 @@ public final class Sync {
         responder.handleMetadataRequest(packet, request);
     }
 
-    /** If the packet announces metadata that this node lacks, asks the sender for it. */
+    /** Asks the packet's sender for any announced metadata that this node lacks. */
     public void fetchMetadata(Packet packet) {
         boolean isUdpOnly = exchange != null && exchange.isUdpOnly();
         metadataFetcher.fetch(packet, isUdpOnly);

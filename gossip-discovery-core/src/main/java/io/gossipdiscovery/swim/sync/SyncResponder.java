@@ -162,7 +162,7 @@ final class SyncResponder {
         return rumors;
     }
 
-    /** Sends the metadata of some members. What exceeds the byte limit is announced again later. */
+    /** Sends the requested metadata up to the byte limit. The rest is announced again later. */
     void handleMetadataRequest(Packet packet, Message.MetadataRequest request) {
         MemberState asker = members.getLive(packet.sender());
         if (asker == null || !admit(packet)) {
