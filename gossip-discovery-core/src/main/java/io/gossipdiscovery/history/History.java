@@ -237,8 +237,8 @@ public final class History implements SwimListener {
     }
 
     /**
-     * Records only the start of an isolation. {@link #probeEnded} records the end on the next
-     * reply, because the protocol also ends isolation on a timeout, while still cut off.
+     * Records only the start of an isolation. It can time out while this node is still cut off, so
+     * {@link #probeEnded} records the end when a member replies.
      */
     @Override
     public synchronized void isolationChanged(boolean isIsolated) {

@@ -30,10 +30,11 @@ public record Explanation(
     /**
      * When a member entered its current status, and the evidence for that status.
      *
-     * @param since when this node saw the status begin, or null if it began earlier
+     * @param since when the status began, or null if this node did not see it begin
      * @param evidence the strongest evidence against a suspect or dead member, otherwise null
      * @param reporters number of members that reported a suspect or dead member
-     * @param deadAt when a suspect is declared dead if nothing changes, or when it died; or null
+     * @param deadAt when a suspect will be declared dead, or when a dead member died; otherwise
+     *     null
      * @param instances when each instance announced its status, if this node saw that
      */
     public record Status(

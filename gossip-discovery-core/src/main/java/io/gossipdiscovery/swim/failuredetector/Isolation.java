@@ -49,8 +49,9 @@ final class Isolation {
     }
 
     /**
-     * Whether this node is isolated or close to it: one failed probe below the threshold, or
-     * several failed probes and no reply since {@code sinceNanos}.
+     * Whether this node is isolated or nearly so. Nearly means that one more failed probe would
+     * start an isolation, or that several failed and no member has replied since {@code
+     * sinceNanos}.
      */
     boolean mayBeIsolated(long sinceNanos) {
         boolean isSilent = failedProbes + doubtfulProbes > 1 && !hasAnswerSince(sinceNanos);

@@ -42,7 +42,10 @@ final class Prober {
     /** News counts as spreading for this time after the last change of any member. */
     private static final long NEWS_NANOS = 10_000_000_000L;
 
-    /** Refused connections always count as evidence if at most this many members refuse. */
+    /**
+     * If at most this many members refuse connections, each refusal is evidence of a death. More
+     * refusals may point to a firewall instead.
+     */
     private static final int MAX_REFUSALS = 2;
 
     /** Refusals always count as evidence if at most this fraction of live members refuse. */

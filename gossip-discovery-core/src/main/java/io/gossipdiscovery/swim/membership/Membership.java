@@ -107,8 +107,8 @@ public final class Membership {
     }
 
     /**
-     * Whether a rumor names two distinct nodes whose connections were refused. The dead member
-     * itself does not count, nor does this node unless it has reported a refusal.
+     * Whether two different nodes report that the member refused their connections. The member
+     * itself cannot be one of them. This node counts only if it really reported a refusal.
      */
     private boolean isProven(Rumor.Dead dead, MemberState member) {
         NodeId second = dead.secondReporter();

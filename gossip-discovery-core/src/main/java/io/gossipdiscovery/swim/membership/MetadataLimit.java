@@ -15,7 +15,7 @@ final class MetadataLimit {
     /** Metadata that needs at most this much memory always has room. */
     static final int SMALL_BYTES = 4 * 1024;
 
-    /** Maximum memory for all larger metadata together. More is refused. */
+    /** Maximum total memory for metadata above {@link #SMALL_BYTES}. More is not stored. */
     static final long MAX_BYTES = 64L << 20;
 
     /** Heap bytes per byte of text: one for the encoded form, up to two for the String. */

@@ -31,7 +31,7 @@ public final class Joiner {
      */
     private static final int MEMBERS_PER_INTERVAL = 32;
 
-    /** Number of rounds per TCP attempt while this node has no peers. UDP may be blocked. */
+    /** Without peers, every n-th round pings the seeds by TCP, in case UDP is blocked. */
     private static final int ROUNDS_PER_TCP_ROUND = 3;
 
     private static final int INITIAL_ROUNDS = 10;

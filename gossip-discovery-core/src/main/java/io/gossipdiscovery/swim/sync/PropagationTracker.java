@@ -204,7 +204,10 @@ public final class PropagationTracker {
             this.version = version;
         }
 
-        /** The version to wait for. Decreases if a change is undone or this node gets a new id. */
+        /**
+         * The metadata version that members must hold. At most the latest local version, which
+         * drops if an unsent change is undone or this node gets a new id.
+         */
         private long neededVersion() {
             return Math.min(version, membership.localMember().latestVersion());
         }
