@@ -124,7 +124,7 @@ class StartupJoinTest {
                     context.getBeanFactory().registerSingleton("lateSeeds", source);
                     ApplicationRunner runner =
                             arguments -> {
-                                if (context.isActive()) {
+                                if (!context.isClosed()) {
                                     seenByRunner.complete(
                                             context.getBean(DiscoveryClient.class)
                                                     .getInstances("stock"));
