@@ -34,7 +34,9 @@ class UnreachedTest {
 
         await().atMost(LIMIT).until(() -> isUnreached(two));
 
-        assertThat(output).containsOnlyOnce("Other nodes cannot reach this node at 127.0.0.3:");
+        // A background thread writes the warning, so it may appear after the health detail.
+        String warning = "Other nodes cannot reach this node at 127.0.0.3:";
+        await().atMost(LIMIT).untilAsserted(() -> assertThat(output).containsOnlyOnce(warning));
         assertThat(isUnreached(one)).isFalse();
     }
 
