@@ -74,13 +74,13 @@ final class PacketHandler {
         try {
             packet = reader.read(transport, from, bytes);
         } catch (InvalidPacketException e) {
-            context.listeners().notify(l -> l.packetRejected(from, e.reason()));
+            context.reject(from, e.reason());
             return null;
         }
         NodeId self = members.self().id();
         if (packet.sender().address().equals(self.address())) {
             membership.localMember().takeGenerationAbove(packet.sender().generation());
-            context.listeners().notify(l -> l.packetRejected(from, Rejection.OWN_ADDRESS));
+            context.reject(from, Rejection.OWN_ADDRESS);
             return null;
         }
         if (packet.targetGeneration() == WireFormat.ANY_GENERATION) {
@@ -94,7 +94,7 @@ final class PacketHandler {
                 Message answer = new Message.Replaced(ping.sequence(), packet.targetGeneration());
                 sender.reply(packet, answer);
             }
-            context.listeners().notify(l -> l.packetRejected(from, Rejection.WRONG_GENERATION));
+            context.reject(from, Rejection.WRONG_GENERATION);
             return null;
         }
         return packet;
@@ -145,47 +145,29 @@ final class PacketHandler {
             }
             return packet.message() instanceof Message.ViewRequest ? answer.view() : List.of();
         } catch (InvalidPacketException e) {
-            context.listeners().notify(l -> l.packetRejected(from, e.reason()));
+            context.reject(from, e.reason());
             return List.of();
         }
     }
 
-    /** Answers the message of a packet. */
+    /** Answers pings and pulls, and passes the message to each part of the protocol. */
     void answer(Packet packet) {
         recordArrival(packet);
         Message message = packet.message();
         if (message instanceof Message.Ping ping) {
             context.listeners().notify(l -> l.probedBy(packet.sender()));
             sender.reply(packet, sender.ack(packet.sender(), ping.sequence()));
-            compareViews(packet, ping.heldVersion(), ping.viewHash());
-        } else if (message instanceof Message.Ack ack) {
-            failureDetector.handleAck(packet, ack);
-            compareViews(packet, ack.heldVersion(), ack.viewHash());
-        } else if (message instanceof Message.Nack nack) {
-            failureDetector.handleNack(packet.sender(), nack);
-        } else if (message instanceof Message.PingRequest request) {
-            failureDetector.handlePingRequest(packet, request);
-        } else if (message instanceof Message.Replaced replaced) {
-            failureDetector.handleReplaced(packet.sender(), replaced);
-        } else if (message instanceof Message.Pull pull) {
-            if (pull.viewHash() != members.viewHash()) {
-                sender.sendGossip(packet.sender());
-            }
-            sync.compareViews(packet.sender(), pull.viewHash());
+        } else if (message instanceof Message.Pull pull && pull.viewHash() != members.viewHash()) {
+            sender.sendGossip(packet.sender());
         } else if (message instanceof Message.SyncRequest request) {
-            sync.handleRequest(packet, request);
             probeIfUnproven(packet, request);
-        } else if (message instanceof Message.SyncReply reply) {
-            sync.handleReply(packet, reply);
-
-        } else if (message instanceof Message.MetadataRequest request) {
-            sync.handleMetadataRequest(packet, request);
         } else if (message instanceof Message.Unreachable at) {
             context.listeners()
                     .notify(l -> l.instanceUnreachable(packet.sender(), at.host(), at.port()));
-        } else {
-            applicationMessages.handle(packet);
         }
+        failureDetector.handle(packet);
+        sync.handle(packet);
+        applicationMessages.handle(packet);
         sendStatusIfSuspect(packet.sender());
     }
 
@@ -200,11 +182,6 @@ final class PacketHandler {
         }
     }
 
-    private void compareViews(Packet packet, long heldVersion, long viewHash) {
-        sync.propagation().heldVersionReceived(packet.sender(), heldVersion, viewHash);
-        sync.compareViews(packet.sender(), viewHash);
-    }
-
     /**
      * Probes the sender of a UDP-only sync request if that sender has never answered a probe. Such
      * requests are ignored until the sender answers.
@@ -212,7 +189,7 @@ final class PacketHandler {
     private void probeIfUnproven(Packet packet, Message.SyncRequest request) {
         MemberState asker = members.getLive(packet.sender());
         if (request.isUdpOnly() && asker != null && !asker.contact().hasAnswered) {
-            failureDetector.checkNow(asker);
+            failureDetector.checkNow(asker.address());
         }
     }
 

@@ -20,10 +20,9 @@ import io.gossipdiscovery.swim.runtime.Outbox;
 import io.gossipdiscovery.swim.runtime.SwimContext;
 import io.gossipdiscovery.swim.runtime.SwimListener;
 import io.gossipdiscovery.swim.runtime.Timers;
+import io.gossipdiscovery.swim.runtime.Timers.Timer;
 import io.gossipdiscovery.swim.sync.Joiner;
 import io.gossipdiscovery.swim.sync.Sync;
-
-import org.jspecify.annotations.Nullable;
 
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -63,7 +62,7 @@ public final class Swim {
     private long rejoinNanos;
 
     /** Ends a rejoin that found no other node. */
-    private Timers.@Nullable Timer rejoinTimer;
+    private final Timer rejoinTimer = new Timer();
 
     /** True while the node drops packets that waited in the socket during a long pause. */
     private boolean isDrainingOldPackets;
@@ -111,7 +110,7 @@ public final class Swim {
     public void receive(long nowNanos, TransportKind transport, Address from, ByteBuffer bytes) {
         setTime(nowNanos);
         if (isDrainingOldPackets) {
-            context.listeners().notify(l -> l.packetRejected(from, Rejection.STALE));
+            context.reject(from, Rejection.STALE);
             return;
         }
         Packet packet = packetHandler.read(transport, from, bytes);
@@ -324,8 +323,7 @@ public final class Swim {
         isDrainingOldPackets = true;
         rejoinNanos = context.now();
         context.listeners().notify(l -> l.rejoinChanged(true));
-        context.timers().cancel(rejoinTimer);
-        rejoinTimer = context.timers().schedule(MAX_REJOIN_NANOS, "rejoin", this::endRejoin);
+        context.timers().set(rejoinTimer, MAX_REJOIN_NANOS, this::endRejoin);
         membership.forgetAll();
         applyMemberChanges();
 

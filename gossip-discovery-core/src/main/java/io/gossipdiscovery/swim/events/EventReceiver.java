@@ -129,7 +129,7 @@ final class EventReceiver {
         boolean hasEnded = !after.status().isLive() || !after.id().equals(before.id());
         if (hasEnded && feeds.containsKey(before.id())) {
             long delayNanos = context.random().nextLong(MIN_DELAY_NANOS, MAX_DELAY_NANOS);
-            context.timers().schedule(delayNanos, "publisher ended", () -> reportEnd(before.id()));
+            context.timers().schedule(delayNanos, () -> reportEnd(before.id()));
         }
     }
 

@@ -11,10 +11,8 @@ import io.gossipdiscovery.swim.message.Message;
 import io.gossipdiscovery.swim.message.Packet;
 import io.gossipdiscovery.swim.message.TransportKind;
 import io.gossipdiscovery.swim.runtime.SwimContext;
-import io.gossipdiscovery.swim.runtime.Timers;
+import io.gossipdiscovery.swim.runtime.Timers.Timer;
 import io.gossipdiscovery.swim.runtime.TokenBucket;
-
-import org.jspecify.annotations.Nullable;
 
 import java.util.HashMap;
 import java.util.List;
@@ -54,7 +52,7 @@ final class Publisher {
     private final OwnEvents events = new OwnEvents();
     private final Map<NodeId, Receiver> receivers = new HashMap<>();
     private final TokenBucket byteLimit;
-    private Timers.@Nullable Timer round;
+    private final Timer round = new Timer();
 
     Publisher(SwimContext context, MemberList members, PacketSender sender) {
         this.context = context;
@@ -118,11 +116,11 @@ final class Publisher {
         long next = Math.max(request.next(), receiver.start);
         if (next > receiver.next) {
             receiver.next = next;
-            receiver.questions = 0;
+            receiver.polls = 0;
         }
-        if (receiver.isAsked || receiver.sent < receiver.next) {
+        if (receiver.isPolled || receiver.sent < receiver.next) {
             receiver.sent = receiver.next - 1; // resend the unconfirmed events
-            receiver.isAsked = false;
+            receiver.isPolled = false;
         }
         receiver.usesTcp = packet.transport() == TransportKind.TCP;
         if (receiver.next <= events.latest()) {
@@ -131,13 +129,7 @@ final class Publisher {
     }
 
     private void startRoundWithin(long delayNanos) {
-        if (round != null && round.isSet()) {
-            if (round.deadlineNanos() - context.now() <= delayNanos) {
-                return;
-            }
-            context.timers().cancel(round);
-        }
-        round = context.timers().schedule(delayNanos, "events", this::round);
+        context.timers().setWithin(round, delayNanos, this::round);
     }
 
     private void round() {
@@ -152,15 +144,15 @@ final class Publisher {
                 nextRoundNanos = context.now() + ROUND_NANOS;
                 break;
             }
-            if (receiver.isWaiting() && context.now() >= receiver.questionNanos) {
-                ask(member.id(), receiver);
+            if (receiver.isWaiting() && context.now() >= receiver.pollNanos) {
+                poll(member.id(), receiver);
                 packets++;
             } else if (receiver.takesMore()) {
                 sendNext(member.id(), receiver);
                 packets++;
             }
             long nextNanos =
-                    receiver.takesMore() ? context.now() + ROUND_NANOS : receiver.questionNanos;
+                    receiver.takesMore() ? context.now() + ROUND_NANOS : receiver.pollNanos;
             nextRoundNanos = Math.min(nextRoundNanos, nextNanos);
         }
         if (nextRoundNanos != Long.MAX_VALUE) {
@@ -169,10 +161,10 @@ final class Publisher {
     }
 
     /** Polls a member for a confirmation. Its reply triggers a resend of missing events. */
-    private void ask(NodeId to, Receiver receiver) {
-        receiver.questions++;
-        receiver.isAsked = true;
-        boolean triesOther = receiver.questions % 2 == 0; // alternate: UDP or TCP may be blocked
+    private void poll(NodeId to, Receiver receiver) {
+        receiver.polls++;
+        receiver.isPolled = true;
+        boolean triesOther = receiver.polls % 2 == 0; // alternate: UDP or TCP may be blocked
         boolean isTcp = receiver.usesTcp != triesOther;
         send(isTcp, to, receiver, events.latest() + 1, true, List.of());
     }
@@ -196,8 +188,8 @@ final class Publisher {
             boolean mustConfirm,
             List<Message.EventItem> items) {
         if (mustConfirm) {
-            long patienceNanos = CONFIRM_NANOS << Math.min(receiver.questions, MAX_BACKOFF);
-            receiver.questionNanos = context.now() + patienceNanos;
+            long patienceNanos = CONFIRM_NANOS << Math.min(receiver.polls, MAX_BACKOFF);
+            receiver.pollNanos = context.now() + patienceNanos;
         }
         Message message =
                 new Message.Events(
@@ -224,13 +216,13 @@ final class Publisher {
         /** Number of the last event that was sent. */
         private long sent = start - 1;
 
-        private boolean isAsked;
+        private boolean isPolled;
 
         /** Number of polls since the member last confirmed an event. */
-        private int questions;
+        private int polls;
 
         /** When to poll the member if no confirmation has arrived. */
-        private long questionNanos;
+        private long pollNanos;
 
         /** Whether the last reply came by TCP. */
         private boolean usesTcp;

@@ -8,7 +8,7 @@ import io.gossipdiscovery.swim.message.Message;
 import io.gossipdiscovery.swim.message.Packet;
 import io.gossipdiscovery.swim.message.TransportKind;
 import io.gossipdiscovery.swim.runtime.SwimContext;
-import io.gossipdiscovery.swim.runtime.Timers;
+import io.gossipdiscovery.swim.runtime.Timers.Timer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -78,16 +78,14 @@ public final class Questions {
             asking.rounds++;
             asking.next.addAll(asking.missing);
         }
-        asking.round =
-                context.timers()
-                        .schedule(Math.min(delayNanos, leftNanos), "question", () -> round(asking));
+        context.timers().set(asking.round, Math.min(delayNanos, leftNanos), () -> round(asking));
     }
 
     private void end(Asked asking) {
         long sequence = asking.question.sequence();
         List<NodeId> missing = List.copyOf(asking.missing);
         asked.remove(sequence);
-        context.timers().cancel(asking.round);
+        asking.round.cancel();
         context.listeners().notify(listener -> listener.questionEnded(sequence, missing));
     }
 
@@ -144,7 +142,7 @@ public final class Questions {
         private final Queue<NodeId> next;
         private final long endNanos;
         private int rounds;
-        private Timers.@Nullable Timer round;
+        private final Timer round = new Timer();
 
         private Asked(Message.Question question, Collection<NodeId> receivers, long endNanos) {
             this.question = question;

@@ -3,7 +3,6 @@ package io.gossipdiscovery.swim.failuredetector;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.FailureEvidence;
 import io.gossipdiscovery.model.MemberStatus;
-import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.swim.gossip.PacketSender;
 import io.gossipdiscovery.swim.membership.MemberChange;
 import io.gossipdiscovery.swim.membership.MemberList;
@@ -77,7 +76,7 @@ public final class FailureDetector {
     }
 
     private void startPeriodIn(long delayNanos) {
-        context.timers().schedule(delayNanos, "probe interval", this::startPeriod);
+        context.timers().schedule(delayNanos, this::startPeriod);
     }
 
     private void startPeriod() {
@@ -123,8 +122,7 @@ public final class FailureDetector {
         if (isOurs && suspicion.reporterCount() == 1) {
             suspicion.stretch(localHealth.stretchFactor());
             long halfNanos = (suspicion.deadlineNanos() - context.now()) / 2;
-            context.timers()
-                    .schedule(halfNanos, "repeat suspicion", () -> repeat(suspect, suspicion));
+            context.timers().schedule(halfNanos, () -> repeat(suspect, suspicion));
         }
         long remainingNanos = Math.max(0, suspicion.deadlineNanos() - context.now());
         decideIn(remainingNanos, suspect, suspicion);
@@ -139,7 +137,6 @@ public final class FailureDetector {
             context.timers()
                     .schedule(
                             context.config().probe().timeoutNanos(),
-                            "avoid suspect",
                             () -> membership.avoid(suspect, suspicion));
         }
     }
@@ -156,10 +153,7 @@ public final class FailureDetector {
     }
 
     private void decideIn(long delayNanos, MemberState suspect, Suspicion suspicion) {
-        context.timers().cancel(suspicion.timer);
-        suspicion.timer =
-                context.timers()
-                        .schedule(delayNanos, "suspicion", () -> decide(suspect, suspicion));
+        context.timers().set(suspicion.timer, delayNanos, () -> decide(suspect, suspicion));
     }
 
     /**
@@ -206,26 +200,23 @@ public final class FailureDetector {
         }
     }
 
-    public void handleAck(Packet packet, Message.Ack ack) {
-        MemberState member = members.getLive(packet.sender());
-        if (member != null && packet.transport() == TransportKind.TCP) {
-            member.contact().hasAcceptedTcp = true; // a TCP ack means that a TCP ping arrived
+    /** Handles replies to probes and requests for indirect probes. Ignores all other messages. */
+    public void handle(Packet packet) {
+        Message message = packet.message();
+        if (message instanceof Message.Ack ack) {
+            MemberState member = members.getLive(packet.sender());
+            if (member != null && packet.transport() == TransportKind.TCP) {
+                member.contact().hasAcceptedTcp = true; // a TCP ack means that a TCP ping arrived
+            }
+            prober.handleAck(packet, ack.sequence());
+            indirectProbes.handleAck(ack.sequence());
+        } else if (message instanceof Message.Nack nack) {
+            prober.handleNack(packet.sender(), nack.sequence());
+        } else if (message instanceof Message.Replaced replaced) {
+            prober.handleReplaced(packet.sender(), replaced);
+        } else if (message instanceof Message.PingRequest request) {
+            indirectProbes.handleRequest(packet, request);
         }
-        prober.handleAck(packet, ack.sequence());
-        indirectProbes.handleAck(ack.sequence());
-    }
-
-    public void handleNack(NodeId helper, Message.Nack nack) {
-        prober.handleNack(helper, nack.sequence());
-    }
-
-    public void handlePingRequest(Packet packet, Message.PingRequest request) {
-        indirectProbes.handleRequest(packet, request);
-    }
-
-    /** Handles a reply saying that a new process has replaced the pinged one. */
-    public void handleReplaced(NodeId sender, Message.Replaced replaced) {
-        prober.handleReplaced(sender, replaced);
     }
 
     /** Records an accepted TCP connection. The peer's host is up, but its process may be frozen. */
@@ -248,10 +239,6 @@ public final class FailureDetector {
         if (member != null && member.isLive() && member != members.self()) {
             prober.probe(member);
         }
-    }
-
-    public void checkNow(MemberState member) {
-        prober.probe(member);
     }
 
     /** Worsens the local health, because this process was paused. */

@@ -38,15 +38,15 @@ final class IndirectProbes {
                         && members.get(asked.target().address()) != null;
         if (!isKnown || requests.size() >= CAPACITY) {
             Rejection reason = isKnown ? Rejection.CAPACITY : Rejection.UNKNOWN_MEMBER;
-            context.listeners().notify(l -> l.packetRejected(packet.from(), reason));
+            context.reject(packet.from(), reason);
             return;
         }
         long sequence = context.random().nextLong();
         requests.put(sequence, new Request(packet.sender(), asked.sequence()));
         // The nack must arrive before the requester's own timeout. A later reply is passed on, too.
         long timeoutNanos = context.config().probe().timeoutNanos();
-        context.timers().schedule(timeoutNanos * 4 / 5, "nack", () -> sendNack(sequence));
-        context.timers().schedule(timeoutNanos * 2, "late ack", () -> requests.remove(sequence));
+        context.timers().schedule(timeoutNanos * 4 / 5, () -> sendNack(sequence));
+        context.timers().schedule(timeoutNanos * 2, () -> requests.remove(sequence));
         Message ping = sender.ping(asked.target(), sequence);
         sender.send(TransportKind.UDP, asked.target(), ping);
     }

@@ -5,8 +5,7 @@ import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.swim.membership.MemberList;
 import io.gossipdiscovery.swim.runtime.SwimContext;
 import io.gossipdiscovery.swim.runtime.Timers;
-
-import org.jspecify.annotations.Nullable;
+import io.gossipdiscovery.swim.runtime.Timers.Timer;
 
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -33,7 +32,7 @@ final class Isolation {
     private final SwimContext context;
     private final MemberList members;
     private final Set<NodeId> answered = new LinkedHashSet<>();
-    private Timers.@Nullable Timer timeout;
+    private final Timer timeout = new Timer();
     private int failedProbes;
     private int doubtfulProbes;
     private long answeredNanos = Timers.NEVER;
@@ -76,12 +75,11 @@ final class Isolation {
                 && members.clusterSize() >= MIN_CLUSTER_SIZE
                 && !isIsolated) {
             set(true);
-            timeout =
-                    context.timers()
-                            .schedule(
-                                    context.config().suspicion().isolationTimeout().toNanos(),
-                                    "isolation",
-                                    () -> set(false));
+            context.timers()
+                    .set(
+                            timeout,
+                            context.config().suspicion().isolationTimeout().toNanos(),
+                            () -> set(false));
         }
         endIfAnswered();
     }
@@ -102,7 +100,7 @@ final class Isolation {
     }
 
     private void set(boolean isIsolated) {
-        context.timers().cancel(timeout);
+        timeout.cancel();
         this.isIsolated = isIsolated;
         answered.clear();
         context.listeners().notify(l -> l.isolationChanged(isIsolated));

@@ -8,9 +8,7 @@ import io.gossipdiscovery.swim.membership.MemberList;
 import io.gossipdiscovery.swim.membership.MemberState;
 import io.gossipdiscovery.swim.message.TransportKind;
 import io.gossipdiscovery.swim.runtime.SwimContext;
-import io.gossipdiscovery.swim.runtime.Timers;
-
-import org.jspecify.annotations.Nullable;
+import io.gossipdiscovery.swim.runtime.Timers.Timer;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -50,7 +48,7 @@ final class Lifelines {
     /** The processes to which a lifeline is open. A restarted member gets a new lifeline. */
     private final Map<Address, NodeId> open = new LinkedHashMap<>();
 
-    private Timers.@Nullable Timer update;
+    private final Timer update = new Timer();
 
     /** Time of the first change that waits for {@link #update}. */
     private long firstChangeNanos;
@@ -73,7 +71,7 @@ final class Lifelines {
             neighbours(false).forEach(watcher -> sender.sendOwnStatus(watcher.id()));
             return;
         }
-        if (update == null || !update.isSet()) {
+        if (!update.isSet()) {
             firstChangeNanos = context.now();
             updateIn(UPDATE_DELAY_NANOS);
         }
@@ -84,8 +82,7 @@ final class Lifelines {
     }
 
     private void updateIn(long delayNanos) {
-        context.timers().cancel(update);
-        update = context.timers().schedule(delayNanos, "lifelines", this::update);
+        context.timers().set(update, delayNanos, this::update);
     }
 
     private void update() {
@@ -109,7 +106,7 @@ final class Lifelines {
     void broken(Address to) {
         NodeId target = open.remove(to);
         if (target != null) {
-            context.timers().schedule(REOPEN_DELAY_NANOS, "reopen lifeline", this::update);
+            context.timers().schedule(REOPEN_DELAY_NANOS, this::update);
             MemberState member = members.getLive(target);
             if (member != null) {
                 prober.probeWithTcp(member);

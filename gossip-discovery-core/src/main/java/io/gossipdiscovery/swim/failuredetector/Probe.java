@@ -10,6 +10,7 @@ import io.gossipdiscovery.swim.message.Packet;
 import io.gossipdiscovery.swim.message.TransportKind;
 import io.gossipdiscovery.swim.runtime.ProbeReport;
 import io.gossipdiscovery.swim.runtime.Timers;
+import io.gossipdiscovery.swim.runtime.Timers.Timer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +37,7 @@ final class Probe {
     int attempts;
 
     /** Ends the current attempt. */
-    Timers.@Nullable Timer timer;
+    final Timer timer = new Timer();
 
     /** When the last ping by TCP was sent. */
     long tcpSentNanos = Timers.NEVER;
@@ -45,7 +46,7 @@ final class Probe {
     @Nullable TcpAnswer tcp;
 
     /** Ends the wait for a UDP reply after a refused connection. */
-    Timers.@Nullable Timer refusalTimer;
+    final Timer refusalTimer = new Timer();
 
     Probe(MemberState member, long sequence, long startNanos) {
         this.member = member;

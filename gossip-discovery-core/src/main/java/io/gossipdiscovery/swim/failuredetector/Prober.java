@@ -121,7 +121,7 @@ final class Prober {
             return;
         }
 
-        probe.timer = context.timers().schedule(timeoutNanos(), "probe", () -> nextAttempt(probe));
+        context.timers().set(probe.timer, timeoutNanos(), () -> nextAttempt(probe));
         probe.attempts++;
         pingByUdp(probe);
         if (probe.attempts > 1) {
@@ -303,11 +303,7 @@ final class Prober {
     }
 
     private void waitForUdpReply(Probe probe, long nanos) {
-        context.timers().cancel(probe.refusalTimer);
-        probe.refusalTimer =
-                context.timers()
-                        .schedule(
-                                nanos, "refused connection", () -> refusalWaitEnded(probe, nanos));
+        context.timers().set(probe.refusalTimer, nanos, () -> refusalWaitEnded(probe, nanos));
     }
 
     private void refusalWaitEnded(Probe probe, long nanos) {
@@ -351,8 +347,8 @@ final class Prober {
     }
 
     private void end(Probe probe) {
-        context.timers().cancel(probe.timer);
-        context.timers().cancel(probe.refusalTimer);
+        probe.timer.cancel();
+        probe.refusalTimer.cancel();
         bySequence.remove(probe.sequence);
         byTarget.remove(probe.target);
     }

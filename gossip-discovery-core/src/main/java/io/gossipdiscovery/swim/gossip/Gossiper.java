@@ -12,9 +12,7 @@ import io.gossipdiscovery.swim.message.Rumor;
 import io.gossipdiscovery.swim.message.RumorCodec;
 import io.gossipdiscovery.swim.message.TransportKind;
 import io.gossipdiscovery.swim.runtime.SwimContext;
-import io.gossipdiscovery.swim.runtime.Timers;
-
-import org.jspecify.annotations.Nullable;
+import io.gossipdiscovery.swim.runtime.Timers.Timer;
 
 import java.util.List;
 
@@ -47,7 +45,7 @@ public final class Gossiper {
     private final DisseminationConfig config;
     private final MemberList members;
     private final PacketSender sender;
-    private Timers.@Nullable Timer round;
+    private final Timer round = new Timer();
     private boolean isLeaving;
 
     /** Whether the last view hash received differed from this node's hash. */
@@ -133,10 +131,7 @@ public final class Gossiper {
         send(receivers, message, news);
         if (isComplete && receivers.size() > config.fanOut()) {
             context.timers()
-                    .schedule(
-                            config.eagerDelayNanos(),
-                            "announcement",
-                            () -> send(receivers, message, news));
+                    .schedule(config.eagerDelayNanos(), () -> send(receivers, message, news));
         }
     }
 
@@ -161,11 +156,11 @@ public final class Gossiper {
 
     private void leave(Rumor.Left left) {
         isLeaving = true;
-        context.timers().cancel(round);
+        round.cancel();
         sender.queue().clear();
         sender.queue().add(left); // also piggyback the leave message on replies
         List<MemberState> receivers = members.sample(MAX_DIRECT, any -> true);
-        context.timers().schedule(0, "leave", () -> leaveRound(receivers, 0));
+        context.timers().schedule(0, () -> leaveRound(receivers, 0));
     }
 
     /**
@@ -178,7 +173,7 @@ public final class Gossiper {
             return;
         }
         long delayNanos = round < LEAVE_ROUNDS - 1 ? config.eagerDelayNanos() : 0;
-        context.timers().schedule(delayNanos, "leave", () -> leaveRound(receivers, round + 1));
+        context.timers().schedule(delayNanos, () -> leaveRound(receivers, round + 1));
         for (int i = 0; i < Math.min(LEAVE_PACKETS, receivers.size()); i++) {
             int next = (round * LEAVE_PACKETS + i) % receivers.size();
             sender.sendOwnStatus(receivers.get(next).id());
@@ -186,12 +181,8 @@ public final class Gossiper {
     }
 
     private void startRoundWithin(long delayNanos) {
-        long dueNanos =
-                context.now() + Math.max(delayNanos, isUrgent ? 0 : context.timers().busyNanos());
-        if (round == null || !round.isSet() || round.deadlineNanos() > dueNanos) {
-            context.timers().cancel(round);
-            round = context.timers().schedule(dueNanos - context.now(), "gossip", this::round);
-        }
+        long busyNanos = isUrgent ? 0 : context.timers().busyNanos();
+        context.timers().setWithin(round, Math.max(delayNanos, busyNanos), this::round);
     }
 
     private void round() {
@@ -218,7 +209,7 @@ public final class Gossiper {
             sender.queue().clear(); // members that join later get everything by sync
         }
         if (isPullOnly ? !hasDifferentView : sender.queue().isEmpty()) {
-            context.timers().cancel(round);
+            round.cancel();
         }
     }
 }

@@ -11,6 +11,7 @@ import io.gossipdiscovery.swim.message.Rumor;
 import io.gossipdiscovery.swim.message.WireFormat;
 import io.gossipdiscovery.swim.runtime.SwimContext;
 import io.gossipdiscovery.swim.runtime.Timers;
+import io.gossipdiscovery.swim.runtime.Timers.Timer;
 import io.gossipdiscovery.swim.runtime.TokenBucket;
 
 import org.jspecify.annotations.Nullable;
@@ -49,7 +50,7 @@ public final class LocalMember {
     /** The instances to be sent once the limit allows, or null if no change waits. */
     private @Nullable List<Instance> pendingInstances;
 
-    private Timers.@Nullable Timer pendingTimer;
+    private final Timer pendingTimer = new Timer();
 
     public LocalMember(SwimContext context, MemberList members) {
         this.context = context;
@@ -91,13 +92,12 @@ public final class LocalMember {
         int allowedDebt = isUrgent ? URGENT_CHANGE_BURST - CHANGE_BURST : 0;
         long waitNanos = changeLimit.waitNanos(1 - allowedDebt);
         pendingInstances = List.copyOf(instances);
-        context.timers().cancel(pendingTimer);
+        pendingTimer.cancel();
         if (waitNanos == 0) {
             sendPendingInstances();
         } else {
             context.listeners().notify(l -> l.metadataThrottled());
-            pendingTimer =
-                    context.timers().schedule(waitNanos, "metadata", this::sendPendingInstances);
+            context.timers().set(pendingTimer, waitNanos, this::sendPendingInstances);
         }
     }
 
@@ -191,8 +191,7 @@ public final class LocalMember {
             return;
         }
         if (!canBeExceeded(above)) {
-            context.listeners()
-                    .notify(l -> l.packetRejected(self.address(), Rejection.COUNTER_TOO_HIGH));
+            context.reject(self.address(), Rejection.COUNTER_TOO_HIGH);
             return;
         }
         generationChangedNanos = context.now();

@@ -303,16 +303,17 @@ public final class Membership {
                             ? IRREFUTABLE_SECONDS * NANOS_PER_SECOND
                             : config.forgetAfterNanos();
             member.forgetTimer =
-                    context.timers()
-                            .schedule(memoryNanos - ageNanos, "forget", () -> forget(member));
+                    context.timers().schedule(memoryNanos - ageNanos, () -> forget(member));
         }
     }
 
     private void endStatus(MemberState member) {
         if (member.suspicion != null) {
-            context.timers().cancel(member.suspicion.timer);
+            member.suspicion.timer.cancel();
         }
-        context.timers().cancel(member.forgetTimer);
+        if (member.forgetTimer != null) {
+            member.forgetTimer.cancel();
+        }
         member.suspicion = null;
         member.death = null;
     }
@@ -344,10 +345,7 @@ public final class Membership {
         cancelFlapPenalty(member);
         Timers.Timer end =
                 context.timers()
-                        .schedule(
-                                FlapPenalty.STEADY_NANOS,
-                                "flap penalty",
-                                () -> removeFlapPenalty(member));
+                        .schedule(FlapPenalty.STEADY_NANOS, () -> removeFlapPenalty(member));
         member.flapPenalty = new FlapPenalty(returns, limit, end);
     }
 
@@ -357,7 +355,7 @@ public final class Membership {
 
     private void cancelFlapPenalty(MemberState member) {
         if (member.flapPenalty != null) {
-            context.timers().cancel(member.flapPenalty.end());
+            member.flapPenalty.end().cancel();
         }
     }
 
@@ -384,6 +382,6 @@ public final class Membership {
     }
 
     private void reject(Rumor rumor, Rejection reason) {
-        context.listeners().notify(l -> l.packetRejected(rumor.about().address(), reason));
+        context.reject(rumor.about().address(), reason);
     }
 }

@@ -3,9 +3,7 @@ package io.gossipdiscovery.swim.membership;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.swim.runtime.SwimContext;
-import io.gossipdiscovery.swim.runtime.Timers;
-
-import org.jspecify.annotations.Nullable;
+import io.gossipdiscovery.swim.runtime.Timers.Timer;
 
 /**
  * Limits the memory for the metadata of all members together. Small metadata does not count, so
@@ -35,7 +33,7 @@ final class MetadataLimit {
 
     private final SwimContext context;
     private final MemberList members;
-    private Timers.@Nullable Timer retry;
+    private final Timer retry = new Timer();
 
     MetadataLimit(SwimContext context, MemberList members) {
         this.context = context;
@@ -95,8 +93,8 @@ final class MetadataLimit {
     }
 
     private void retryLater() {
-        if (retry == null || !retry.isSet()) {
-            retry = context.timers().schedule(RETRY_NANOS, "refused metadata", this::retry);
+        if (!retry.isSet()) {
+            context.timers().set(retry, RETRY_NANOS, this::retry);
         }
     }
 

@@ -4,9 +4,7 @@ import io.gossipdiscovery.config.SuspicionConfig;
 import io.gossipdiscovery.model.FailureEvidence;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.swim.message.Rumor;
-import io.gossipdiscovery.swim.runtime.Timers;
-
-import org.jspecify.annotations.Nullable;
+import io.gossipdiscovery.swim.runtime.Timers.Timer;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +20,7 @@ public final class Suspicion {
     static final int REFUSALS_FOR_PROOF = 2;
 
     /** Fires when the time to refute is over. Set by the failure detector. */
-    public Timers.@Nullable Timer timer;
+    public final Timer timer = new Timer();
 
     /**
      * Whether callers should avoid the suspect. The reporter may be faulty, so this is set only

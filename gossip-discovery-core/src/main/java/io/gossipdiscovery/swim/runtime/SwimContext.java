@@ -1,6 +1,8 @@
 package io.gossipdiscovery.swim.runtime;
 
 import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.swim.message.Rejection;
 
 import java.util.random.RandomGenerator;
 
@@ -22,6 +24,11 @@ public record SwimContext(
     /** Nanoseconds since the node started, without pauses of the process. */
     public long now() {
         return timers.now();
+    }
+
+    /** Tells the listeners that a packet or a rumor was dropped. */
+    public void reject(Address from, Rejection reason) {
+        listeners.notify(l -> l.packetRejected(from, reason));
     }
 
     /** Returns 75 to 125 % of a time, so that nodes started together do not act together. */

@@ -2,7 +2,8 @@ package io.gossipdiscovery.swim.runtime;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.TreeSet;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The current time, and actions to run later. Time starts at 0 with the node and advances only when
@@ -19,7 +20,7 @@ public final class Timers {
     /** After a late timer, the machine counts as busy for the delay multiplied by this factor. */
     private static final int BUSY_FACTOR = 10;
 
-    private final TreeSet<Timer> timers = new TreeSet<>();
+    private final TreeMap<Timer, Runnable> timers = new TreeMap<>();
     private long sequence;
     private long nowNanos;
     private long busyUntilNanos;
@@ -56,7 +57,7 @@ public final class Timers {
      */
     public long advanceTo(long clockNanos, long pauseThresholdNanos) {
         long next = clockNanos - offsetNanos;
-        long lateNanos = timers.isEmpty() ? 0 : next - timers.first().deadlineNanos;
+        long lateNanos = timers.isEmpty() ? 0 : next - timers.firstKey().deadlineNanos;
         long pauseNanos = lateNanos > pauseThresholdNanos ? lateNanos : 0;
         offsetNanos += pauseNanos;
         nowNanos = Math.max(nowNanos, next - pauseNanos);
@@ -76,70 +77,68 @@ public final class Timers {
         return Math.max(0, busyUntilNanos - nowNanos);
     }
 
-    /** Runs the action after the delay, unless it is canceled. */
-    public Timer schedule(long delayNanos, String name, Runnable action) {
-        Timer timer = new Timer(nowNanos + delayNanos, sequence++, name, action);
-        timers.add(timer);
+    /** Runs the action after the delay, unless the returned timer is canceled. */
+    public Timer schedule(long delayNanos, Runnable action) {
+        Timer timer = new Timer();
+        set(timer, delayNanos, action);
         return timer;
     }
 
-    /** Cancels a timer. Does nothing if it is null, has fired or was canceled. */
-    public void cancel(@Nullable Timer timer) {
-        if (timer != null) {
-            timer.isSet = false;
-            timers.remove(timer);
+    /** Sets a timer to run the action after the delay. Replaces its former deadline and action. */
+    public void set(Timer timer, long delayNanos, Runnable action) {
+        timer.cancel();
+        timer.deadlineNanos = nowNanos + delayNanos;
+        timer.sequence = sequence++;
+        timer.queue = timers;
+        timers.put(timer, action);
+    }
+
+    /** Sets a timer, unless it is already set to fire within the delay. */
+    public void setWithin(Timer timer, long delayNanos, Runnable action) {
+        if (!timer.isSet() || timer.deadlineNanos > nowNanos + delayNanos) {
+            set(timer, delayNanos, action);
         }
     }
 
     /** Runs the earliest timer if it is due. Returns false if none is due. */
     public boolean fireNext() {
-        if (timers.isEmpty() || timers.first().deadlineNanos > nowNanos) {
+        if (timers.isEmpty() || timers.firstKey().deadlineNanos > nowNanos) {
             return false;
         }
-        Timer due = timers.first();
-        cancel(due);
-        due.action.run();
+        Map.Entry<Timer, Runnable> due = timers.pollFirstEntry();
+        due.getKey().queue = null;
+        due.getValue().run();
         return true;
     }
 
     /** The earliest deadline on the driver's clock, or {@link #NO_DEADLINE}. */
     public long nextDeadlineNanos() {
-        return timers.isEmpty() ? NO_DEADLINE : timers.first().deadlineNanos + offsetNanos;
+        return timers.isEmpty() ? NO_DEADLINE : timers.firstKey().deadlineNanos + offsetNanos;
     }
 
-    /** An action that runs at a deadline. */
+    /** A handle for canceling or rescheduling an action. A new timer is not set. */
     public static final class Timer implements Comparable<Timer> {
-        private final long deadlineNanos;
-        private final long sequence;
-        private final String name;
-        private final Runnable action;
-        private boolean isSet = true;
+        private long deadlineNanos;
+        private long sequence;
+        private @Nullable Map<Timer, Runnable> queue;
 
-        private Timer(long deadlineNanos, long sequence, String name, Runnable action) {
-            this.deadlineNanos = deadlineNanos;
-            this.sequence = sequence;
-            this.name = name;
-            this.action = action;
-        }
-
-        /** Whether the timer has neither fired nor been canceled. */
+        /** Whether the timer is waiting to fire. */
         public boolean isSet() {
-            return isSet;
+            return queue != null;
         }
 
-        public long deadlineNanos() {
-            return deadlineNanos;
+        /** Stops the timer. Does nothing if it is not set. */
+        public void cancel() {
+            if (queue != null) {
+                queue.remove(this);
+                queue = null;
+            }
         }
 
         @Override
         public int compareTo(Timer other) {
             int byDeadline = Long.compare(deadlineNanos, other.deadlineNanos);
             return byDeadline != 0 ? byDeadline : Long.compare(sequence, other.sequence);
-        }
-
-        @Override
-        public String toString() {
-            return name + "@" + deadlineNanos;
         }
     }
 }

@@ -5,7 +5,7 @@ import io.gossipdiscovery.swim.gossip.PacketSender;
 import io.gossipdiscovery.swim.membership.MemberList;
 import io.gossipdiscovery.swim.membership.MemberState;
 import io.gossipdiscovery.swim.runtime.SwimContext;
-import io.gossipdiscovery.swim.runtime.Timers;
+import io.gossipdiscovery.swim.runtime.Timers.Timer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +44,7 @@ final class CatchUp {
     private final MemberList members;
     private final PacketSender sender;
     private final Joiner joiner;
-    private Timers.@Nullable Timer round;
+    private final Timer round = new Timer();
     private int roundsLeft;
     private int backoff;
 
@@ -68,7 +68,7 @@ final class CatchUp {
     /** Starts the rounds, or extends them. */
     void start() {
         roundsLeft = MAX_ROUNDS;
-        if (round == null || !round.isSet()) {
+        if (!round.isSet()) {
             scheduleRound();
         }
     }
@@ -98,7 +98,7 @@ final class CatchUp {
                 pauseNanos
                         * Math.max(SMALL_CLUSTER, ViewDigest.metadataCount(members))
                         / SMALL_CLUSTER;
-        round = context.timers().schedule(context.withJitter(pauseNanos), "catch up", this::round);
+        context.timers().set(round, context.withJitter(pauseNanos), this::round);
     }
 
     private void round() {

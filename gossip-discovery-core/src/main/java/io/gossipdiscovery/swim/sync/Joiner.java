@@ -9,9 +9,7 @@ import io.gossipdiscovery.swim.membership.MemberState;
 import io.gossipdiscovery.swim.membership.Membership;
 import io.gossipdiscovery.swim.message.TransportKind;
 import io.gossipdiscovery.swim.runtime.SwimContext;
-import io.gossipdiscovery.swim.runtime.Timers;
-
-import org.jspecify.annotations.Nullable;
+import io.gossipdiscovery.swim.runtime.Timers.Timer;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +40,7 @@ public final class Joiner {
     private final MemberList members;
     private final PacketSender sender;
     private List<Address> seeds = List.of();
-    private Timers.@Nullable Timer round;
+    private final Timer round = new Timer();
     private int rounds;
 
     public Joiner(SwimContext context, Membership membership, PacketSender sender) {
@@ -78,8 +76,7 @@ public final class Joiner {
     }
 
     private void startRoundIn(long delayNanos) {
-        context.timers().cancel(round);
-        round = context.timers().schedule(delayNanos, "join", this::round);
+        context.timers().set(round, delayNanos, this::round);
     }
 
     private void round() {

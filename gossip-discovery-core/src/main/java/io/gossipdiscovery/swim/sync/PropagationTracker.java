@@ -8,6 +8,7 @@ import io.gossipdiscovery.swim.membership.MemberState;
 import io.gossipdiscovery.swim.membership.Membership;
 import io.gossipdiscovery.swim.runtime.SwimContext;
 import io.gossipdiscovery.swim.runtime.Timers;
+import io.gossipdiscovery.swim.runtime.Timers.Timer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -32,11 +33,11 @@ public final class PropagationTracker {
     /** A round asks an eighth of the members, but at least 16 and at most 64. */
     private static final int ROUNDS_FOR_ALL = 8;
 
-    private static final int MIN_QUESTIONS = 16;
-    private static final int MAX_QUESTIONS = 64;
+    private static final int MIN_PINGS = 16;
+    private static final int MAX_PINGS = 64;
 
     /** Number of pings to one member before exponential backoff starts. */
-    private static final int PROMPT_QUESTIONS = 8;
+    private static final int PROMPT_PINGS = 8;
 
     /** Maximum number of times that the pause between pings is doubled. */
     private static final int MAX_BACKOFF = 3;
@@ -51,7 +52,7 @@ public final class PropagationTracker {
     /** The id of this node to which the versions in {@link #holders} belong. */
     private @Nullable NodeId owner;
 
-    private Timers.@Nullable Timer round;
+    private final Timer round = new Timer();
 
     PropagationTracker(SwimContext context, Membership membership, PacketSender sender) {
         this.context = context;
@@ -77,8 +78,8 @@ public final class PropagationTracker {
             return;
         }
         waits.add(wait);
-        wait.timeout = context.timers().schedule(timeoutNanos, "visible", () -> end(wait));
-        if (round == null || !round.isSet()) {
+        context.timers().set(wait.timeout, timeoutNanos, () -> end(wait));
+        if (!round.isSet()) {
             startRoundIn(0);
         }
     }
@@ -112,7 +113,7 @@ public final class PropagationTracker {
     }
 
     private void startRoundIn(long delayNanos) {
-        round = context.timers().schedule(delayNanos, "propagation", this::round);
+        context.timers().set(round, delayNanos, this::round);
     }
 
     private void round() {
@@ -130,8 +131,8 @@ public final class PropagationTracker {
         members.live().stream()
                 .filter(member -> holder(member.id()).version < version)
                 .filter(member -> isInTurn(holder(member.id())))
-                .sorted(Comparator.comparingInt(member -> holder(member.id()).questions))
-                .limit(Math.max(MIN_QUESTIONS, Math.min(share, MAX_QUESTIONS)))
+                .sorted(Comparator.comparingInt(member -> holder(member.id()).pings))
+                .limit(Math.max(MIN_PINGS, Math.min(share, MAX_PINGS)))
                 .forEach(this::ask);
     }
 
@@ -140,13 +141,13 @@ public final class PropagationTracker {
         // Announce large metadata from the second ping on. Otherwise, all members would fetch it
         // from this node instead of from each other.
         boolean isSmall = members.self().metadataBytes() <= sender.udpRoom();
-        sender.askForHeldVersion(member, holder.questions > 0 || isSmall);
-        holder.questions++;
+        sender.askForHeldVersion(member, holder.pings > 0 || isSmall);
+        holder.pings++;
         holder.askedNanos = context.now();
     }
 
     private boolean isInTurn(Holder holder) {
-        int backoff = Math.min(Math.max(0, holder.questions - PROMPT_QUESTIONS), MAX_BACKOFF);
+        int backoff = Math.min(Math.max(0, holder.pings - PROMPT_PINGS), MAX_BACKOFF);
         long pauseNanos = context.config().probe().timeoutNanos() / 2 << backoff;
         return context.now() - holder.askedNanos >= pauseNanos;
     }
@@ -160,11 +161,11 @@ public final class PropagationTracker {
     }
 
     private void end(Wait wait) {
-        context.timers().cancel(wait.timeout);
+        wait.timeout.cancel();
         Visibility visibility = visibility(wait);
         waits.remove(wait);
         if (waits.isEmpty()) {
-            context.timers().cancel(round);
+            round.cancel();
             holders.clear();
         }
         context.listeners().notify(l -> l.visibilityReached(wait.id, visibility));
@@ -196,7 +197,7 @@ public final class PropagationTracker {
         private final long id;
         private final double fraction;
         private final long version;
-        private Timers.@Nullable Timer timeout;
+        private final Timer timeout = new Timer();
 
         private Wait(long id, double fraction, long version) {
             this.id = id;
@@ -216,7 +217,7 @@ public final class PropagationTracker {
     /** The version of this node's metadata that a member holds, and the pings sent to it. */
     private static final class Holder {
         private long version;
-        private int questions;
+        private int pings;
         private long askedNanos = Timers.NEVER;
     }
 }

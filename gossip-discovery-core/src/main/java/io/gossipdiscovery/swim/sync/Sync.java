@@ -12,6 +12,7 @@ import io.gossipdiscovery.swim.message.Packet;
 import io.gossipdiscovery.swim.message.TransportKind;
 import io.gossipdiscovery.swim.runtime.SwimContext;
 import io.gossipdiscovery.swim.runtime.Timers;
+import io.gossipdiscovery.swim.runtime.Timers.Timer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +47,7 @@ public final class Sync {
     private int fruitlessSyncs;
     private int attempts;
 
-    private Timers.@Nullable Timer compareAgain;
+    private final Timer compareAgain = new Timer();
 
     public Sync(
             SwimContext context,
@@ -112,8 +113,29 @@ public final class Sync {
         }
     }
 
-    /** Compares our view with the hash that a member sent, and starts a sync if needed. */
-    public void compareViews(NodeId node, long viewHash) {
+    /** Handles sync messages, and the view hash that pings, acks and pulls carry. */
+    public void handle(Packet packet) {
+        Message message = packet.message();
+        NodeId from = packet.sender();
+        if (message instanceof Message.Ping ping) {
+            propagation.heldVersionReceived(from, ping.heldVersion(), ping.viewHash());
+            compareViews(from, ping.viewHash());
+        } else if (message instanceof Message.Ack ack) {
+            propagation.heldVersionReceived(from, ack.heldVersion(), ack.viewHash());
+            compareViews(from, ack.viewHash());
+        } else if (message instanceof Message.Pull pull) {
+            compareViews(from, pull.viewHash());
+        } else if (message instanceof Message.SyncRequest request) {
+            responder.handleRequest(packet, request);
+        } else if (message instanceof Message.SyncReply reply) {
+            handleReply(packet, reply);
+        } else if (message instanceof Message.MetadataRequest request) {
+            responder.handleMetadataRequest(packet, request);
+        }
+    }
+
+    /** Compares this node's view with the hash that a member sent, and starts a sync if needed. */
+    private void compareViews(NodeId node, long viewHash) {
         gossiper.compareViews(viewHash);
         if (members.getLive(node) == null) {
             return;
@@ -126,7 +148,7 @@ public final class Sync {
             fruitlessSyncs = 0;
             attempts = 0;
 
-            context.timers().cancel(compareAgain);
+            compareAgain.cancel();
             return;
         }
         if (membership.lastChangeNanos() > startedNanos) {
@@ -150,7 +172,7 @@ public final class Sync {
         if ((isQuiet || isOverdue) && pauseIsOver(fruitlessSyncs)) {
             fruitlessSyncs = Math.min(fruitlessSyncs + 1, MAX_BACKOFF);
             start(node);
-        } else if (compareAgain == null || !compareAgain.isSet()) {
+        } else if (!compareAgain.isSet()) {
             scheduleComparison(node);
         }
     }
@@ -163,17 +185,16 @@ public final class Sync {
         long settledNanos = membership.lastChangeNanos() + config.quietNanos();
         long pauseEndNanos = startedNanos + (config.intervalNanos() << fruitlessSyncs);
         long waitNanos = Math.max(settledNanos, pauseEndNanos) - context.now();
-        compareAgain =
-                context.timers()
-                        .schedule(
-                                Math.max(waitNanos, config.quietNanos() / 4),
-                                "compare views",
-                                () -> {
-                                    MemberState member = members.getLive(node);
-                                    if (member != null && !membership.localMember().isLeaving()) {
-                                        sender.askForHeldVersion(member, false);
-                                    }
-                                });
+        context.timers()
+                .set(
+                        compareAgain,
+                        Math.max(waitNanos, config.quietNanos() / 4),
+                        () -> {
+                            MemberState member = members.getLive(node);
+                            if (member != null && !membership.localMember().isLeaving()) {
+                                sender.askForHeldVersion(member, false);
+                            }
+                        });
     }
 
     private boolean pauseIsOver(int backoff) {
@@ -195,22 +216,14 @@ public final class Sync {
         sender.sendSyncRequest(transport, node, exchange.request(), catchUp.isRunning());
     }
 
-    public void handleRequest(Packet packet, Message.SyncRequest request) {
-        responder.handleRequest(packet, request);
-    }
-
     /** Sends back what the sync partner lacks. The caller has already merged the reply's rumors. */
-    public void handleReply(Packet packet, Message.SyncReply reply) {
+    private void handleReply(Packet packet, Message.SyncReply reply) {
         if (exchange != null && !membership.localMember().isLeaving()) {
             exchange.handleReply(packet, reply);
             if (catchUp.isRunning()) {
                 attempts = 0; // a reply arrived, so the next sync needs no fallback transport
             }
         }
-    }
-
-    public void handleMetadataRequest(Packet packet, Message.MetadataRequest request) {
-        responder.handleMetadataRequest(packet, request);
     }
 
     /** Asks the packet's sender for any announced metadata that this node lacks. */

@@ -82,7 +82,7 @@ final class SyncResponder {
 
     private boolean admit(Packet request) {
         if (byteLimit.waitNanos(1) > 0 || requestLimit.waitNanos(1) > 0) {
-            context.listeners().notify(l -> l.packetRejected(request.from(), Rejection.CAPACITY));
+            context.reject(request.from(), Rejection.CAPACITY);
             return false;
         }
         requestLimit.spend(1);

@@ -17,7 +17,7 @@ class TimersTest {
     @Test
     void aLateTimerMakesTheMachineBusyForTenTimesItsDelay() {
         Timers late = new Timers();
-        late.schedule(100, "late", () -> {});
+        late.schedule(100, () -> {});
 
         late.advanceTo(107, 50);
         late.fireNext();
@@ -47,11 +47,34 @@ class TimersTest {
     }
 
     @Test
+    void settingATimerAgainReplacesItsDeadlineAndAction() {
+        Timers.Timer timer = schedule(10, "first");
+        timers.set(timer, 20, () -> fired.add("second"));
+        assertThat(timers.nextDeadlineNanos()).isEqualTo(20);
+
+        advanceTo(20);
+
+        assertThat(fired).containsExactly("second");
+        assertThat(timer.isSet()).isFalse();
+    }
+
+    @Test
+    void setWithinNeverPostponesATimer() {
+        Timers.Timer timer = new Timers.Timer();
+
+        timers.setWithin(timer, 30, () -> {});
+        timers.setWithin(timer, 10, () -> {});
+        timers.setWithin(timer, 20, () -> {});
+
+        assertThat(timers.nextDeadlineNanos()).isEqualTo(10);
+    }
+
+    @Test
     void aCanceledTimerNeverFires() {
         Timers.Timer timer = schedule(10, "a");
-        timers.cancel(timer);
-        timers.cancel(timer);
-        timers.cancel(null);
+        timer.cancel();
+        timer.cancel();
+        new Timers.Timer().cancel();
         advanceTo(20);
         assertThat(fired).isEmpty();
         assertThat(timer.isSet()).isFalse();
@@ -60,7 +83,7 @@ class TimersTest {
 
     @Test
     void aTimerThatIsDueAtOnceFiresInTheSameRound() {
-        timers.schedule(10, "outer", () -> schedule(0, "inner"));
+        timers.schedule(10, () -> schedule(0, "inner"));
         advanceTo(10);
         assertThat(fired).containsExactly("inner");
     }
@@ -72,10 +95,10 @@ class TimersTest {
         List<Long> deadlines = new ArrayList<>();
         for (int i = 0; i < 2_000; i++) {
             long delay = random.nextInt(500);
-            all.add(timers.schedule(delay, "x", () -> deadlines.add(delay)));
+            all.add(timers.schedule(delay, () -> deadlines.add(delay)));
         }
         for (int i = 0; i < 2_000; i += 3) {
-            timers.cancel(all.get(i));
+            all.get(i).cancel();
         }
         advanceTo(1_000);
         assertThat(deadlines).hasSize(2_000 - 667).isSorted();
@@ -97,7 +120,7 @@ class TimersTest {
     }
 
     private Timers.Timer schedule(long delay, String name) {
-        return timers.schedule(delay, name, () -> fired.add(name));
+        return timers.schedule(delay, () -> fired.add(name));
     }
 
     private void advanceTo(long now) {
