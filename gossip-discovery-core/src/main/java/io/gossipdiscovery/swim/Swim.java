@@ -149,12 +149,13 @@ public final class Swim {
         }
     }
 
-    /** Passes each change of a member to the gossiper, the failure detector and the listener. */
+    /** Passes each change of a member to the parts of the protocol, then to the listeners. */
     private void applyMemberChanges() {
         MemberChange change;
         while ((change = membership.members().nextChange()) != null) {
             gossiper.memberChanged(change); // gossip the change
             failureDetector.memberChanged(change); // start, shorten or end the suspicion
+            sync.memberChanged(change); // keep the seed up to date
             applicationMessages.memberChanged(change); // bring new members up to date
             Member before = change.before();
             Member after = change.after();

@@ -75,7 +75,9 @@ public final class Gossiper {
             return;
         }
         boolean isSelf = change.member() == members.self();
-        if (!isSelf && members.isGrowing() && isArrival(change)) {
+        boolean isJoining =
+                members.live().isEmpty() || members.isGrowing() && !(isSelf && hasJoined);
+        if (isJoining && isArrival(change)) {
             return; // new members spread by sync, which sends far fewer copies than gossip
         }
         if (isSelf && change.cause() instanceof Rumor.Left left) {

@@ -114,6 +114,13 @@ public final class PacketSender {
         send(TransportKind.UDP, to.address(), udp);
     }
 
+    /** Sends the metadata of this node, and nothing else. */
+    public void sendOwnMetadata(NodeId to) {
+        udp.begin(members.self().id(), to.generation(), new Message.Gossip());
+        addOwnMetadata(udp);
+        send(TransportKind.UDP, to.address(), udp);
+    }
+
     /** Pings an address with no known live member. The receiver calls {@link #introduce}. */
     public void pingAddress(TransportKind transport, Address to) {
         PacketWriter packet = writer(transport);

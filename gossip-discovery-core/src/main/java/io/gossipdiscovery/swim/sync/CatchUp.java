@@ -21,7 +21,7 @@ final class CatchUp {
     private static final int ROUNDS_PER_INTERVAL = 8;
 
     /** Above this cluster size, rounds become less frequent to keep the seed's load constant. */
-    private static final int SMALL_CLUSTER = 64;
+    private static final int SMALL_CLUSTER = 128;
 
     /**
      * Maximum number of rounds after this node has joined, or after the cluster has stopped

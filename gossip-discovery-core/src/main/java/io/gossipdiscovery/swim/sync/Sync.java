@@ -4,11 +4,13 @@ import io.gossipdiscovery.config.SyncConfig;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.swim.gossip.Gossiper;
 import io.gossipdiscovery.swim.gossip.PacketSender;
+import io.gossipdiscovery.swim.membership.MemberChange;
 import io.gossipdiscovery.swim.membership.MemberList;
 import io.gossipdiscovery.swim.membership.MemberState;
 import io.gossipdiscovery.swim.membership.Membership;
 import io.gossipdiscovery.swim.message.Message;
 import io.gossipdiscovery.swim.message.Packet;
+import io.gossipdiscovery.swim.message.Rumor;
 import io.gossipdiscovery.swim.message.TransportKind;
 import io.gossipdiscovery.swim.runtime.SwimContext;
 import io.gossipdiscovery.swim.runtime.Timers;
@@ -113,6 +115,20 @@ public final class Sync {
         }
     }
 
+    /**
+     * Sends this node's new metadata to its last sync partner, usually a seed, if gossip would not
+     * spread it. That is the case before this node knows any peer, and while many nodes start.
+     */
+    public void memberChanged(MemberChange change) {
+        boolean isOwnMetadata =
+                change.member() == members.self() && change.cause() instanceof Rumor.Metadata;
+        if (isOwnMetadata
+                && exchange != null
+                && (members.isGrowing() || members.live().isEmpty())) {
+            sender.sendOwnMetadata(exchange.partner());
+        }
+    }
+
     /** Handles sync messages, and the view hash that pings, acks and pulls carry. */
     public void handle(Packet packet) {
         Message message = packet.message();
@@ -212,7 +228,7 @@ public final class Sync {
         SyncExchange.Path path = SyncExchange.Path.ofAttempt(attempts++);
         TransportKind transport =
                 path == SyncExchange.Path.TCP_ONLY ? TransportKind.TCP : TransportKind.UDP;
-        exchange = new SyncExchange(context, members, sender, node.address(), path);
+        exchange = new SyncExchange(context, members, sender, node, path);
         sender.sendSyncRequest(transport, node, exchange.request(), catchUp.isRunning());
     }
 

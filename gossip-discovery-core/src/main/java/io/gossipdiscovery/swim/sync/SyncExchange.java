@@ -43,7 +43,7 @@ final class SyncExchange {
     private final SwimContext context;
     private final MemberList members;
     private final PacketSender sender;
-    private final Address partner;
+    private final NodeId partner;
     private final Path path;
     private final long salt;
     private final int bucketBits;
@@ -53,7 +53,7 @@ final class SyncExchange {
             SwimContext context,
             MemberList members,
             PacketSender sender,
-            Address partner,
+            NodeId partner,
             Path path) {
         this.context = context;
         this.members = members;
@@ -74,6 +74,10 @@ final class SyncExchange {
                 ViewDigest.hashes(members, bucketBits, salt));
     }
 
+    NodeId partner() {
+        return partner;
+    }
+
     boolean isUdpOnly() {
         return path == Path.UDP_ONLY;
     }
@@ -83,7 +87,7 @@ final class SyncExchange {
      * outdated rumors.
      */
     void handleReply(Packet packet, Message.SyncReply reply) {
-        if (!partner.equals(packet.sender().address())
+        if (!partner.address().equals(packet.sender().address())
                 || reply.salt() != salt
                 || reply.bucketBits() != bucketBits) {
             return;
@@ -98,6 +102,9 @@ final class SyncExchange {
         Set<Address> theirMembers = new LinkedHashSet<>();
         Map<NodeId, Long> theirVersions = new HashMap<>();
         for (Rumor rumor : packet.rumors()) {
+            if (!buckets.get(ViewDigest.bucket(rumor.about().address(), bucketBits))) {
+                continue;
+            }
             if (rumor instanceof Rumor.StatusRumor status) {
                 theirMembers.add(status.about().address());
             } else {

@@ -1,0 +1,70 @@
+package io.gossipdiscovery.swim;
+
+import static io.gossipdiscovery.swim.TestNode.metadata;
+import static io.gossipdiscovery.swim.TestNode.nodeId;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.swim.message.Message;
+import io.gossipdiscovery.swim.message.Rumor;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+
+/** A node registers its first instance while it joins the cluster. */
+class JoinTest {
+    private static final NodeId SEED = nodeId(2, 100);
+    private static final int OTHERS = 30;
+
+    private final TestNode node = TestNode.withMembers();
+
+    @Test
+    void beforeTheSyncReplyTheSeedGetsTheInstanceAtOnce() {
+        node.receive(SEED, new Message.Pull(42));
+
+        assertThat(register()).containsExactly(SEED.address());
+    }
+
+    @Test
+    void whileManyNodesStartOnlyTheSeedGetsTheInstance() {
+        learnOfManyMembers();
+
+        assertThat(register()).containsExactly(SEED.address());
+    }
+
+    @Test
+    void onceTheViewsMatchAllMembersGetTheInstance() {
+        learnOfManyMembers();
+        node.receive(SEED, new Message.Ping(1, node.swim.viewHash()));
+
+        assertThat(register()).hasSize(OTHERS + 1);
+    }
+
+    private void learnOfManyMembers() {
+        node.receive(SEED, new Message.Pull(42));
+        for (int i = 0; i < OTHERS; i++) {
+            NodeId other = nodeId(10 + i, 100);
+            node.receive(SEED, new Rumor.Alive(other, 1), metadata(other, 1, "stock"));
+        }
+    }
+
+    /** Registers an instance. Returns the addresses to which the node sends it within 50 ms. */
+    private List<Address> register() {
+        node.sent.clear();
+        node.swim.setInstances(node.now, List.of(Instance.of("shop", "shop-1", "host", 80)));
+        node.run(50);
+        return node.sent.stream()
+                .filter(packet -> packet.rumors().stream().anyMatch(JoinTest::isOwnMetadata))
+                .map(TestNode.Sent::to)
+                .distinct()
+                .toList();
+    }
+
+    private static boolean isOwnMetadata(Rumor rumor) {
+        return rumor instanceof Rumor.Metadata && rumor.about().equals(TestNode.SELF);
+    }
+}
