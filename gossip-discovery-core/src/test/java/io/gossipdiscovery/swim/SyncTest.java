@@ -19,7 +19,6 @@ import io.gossipdiscovery.swim.message.WireFormat;
 
 import org.junit.jupiter.api.Test;
 
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
@@ -235,10 +234,14 @@ class SyncTest {
         assertThat(node.sentRumors(Rumor.StatusRumor.class))
                 .extracting(Rumor::about)
                 .containsAll(neighbours);
-        List<Rumor> sent = new ArrayList<>(node.sentRumors(Rumor.MetadataVersion.class));
-        assertThat(sent).as("announced").isNotEmpty();
-        sent.addAll(node.sentRumors(Rumor.Metadata.class));
-        assertThat(sent).extracting(Rumor::about).containsAll(neighbours);
+        // The metadata of a bucket may fill half a TCP packet. That is enough for two members.
+        assertThat(node.sentRumors(Rumor.Metadata.class))
+                .extracting(Rumor::about)
+                .filteredOn(neighbours::contains)
+                .isEqualTo(neighbours.subList(0, 2));
+        assertThat(node.sentRumors(Rumor.MetadataVersion.class))
+                .extracting(Rumor::about)
+                .isEqualTo(neighbours.subList(2, 5));
     }
 
     @Test
@@ -246,15 +249,13 @@ class SyncTest {
         TestNode node = withEqualView();
         List<NodeId> owners = owners(150);
         owners.forEach(owner -> node.receive(owner, largeMetadata(owner)));
-        node.run(6_000); // until the cluster no longer counts as growing
+        node.runWithReplies(6_000); // until the cluster no longer counts as growing
         receiveEmptyReply(node, requestSync(node));
         assertThat(sentMetadataBytes(node)).isBetween(BYTES_PER_SECOND / 2, BYTES_PER_SECOND);
         assertThat(node.sentRumors(Rumor.MetadataVersion.class))
                 .as("announced instead of sent")
                 .hasSizeGreaterThan(10);
-        assertThat(node.sentRumors(Rumor.StatusRumor.class))
-                .extracting(Rumor::about)
-                .containsAll(owners);
+        assertThat(node.sentRumors(Rumor.Alive.class)).extracting(Rumor::about).containsAll(owners);
     }
 
     @Test
