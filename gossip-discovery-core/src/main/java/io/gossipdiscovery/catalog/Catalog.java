@@ -1,5 +1,6 @@
 package io.gossipdiscovery.catalog;
 
+import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 
 import java.util.ArrayList;
@@ -65,16 +66,16 @@ public final class Catalog {
     /** Builds the next catalog from the members. Returns {@code this} if nothing changed. */
     public Catalog next(List<Member> members) {
         Map<String, List<CatalogEntry>> entries = new HashMap<>();
-        members.stream()
-                .filter(Member::isVisible)
-                .sorted(Comparator.comparing(Member::id)) // the order is the same on all nodes
-                .flatMap(CatalogEntry::of)
-                .forEach(
-                        entry ->
-                                entries.computeIfAbsent(
-                                                key(entry.instance().service()),
-                                                key -> new ArrayList<>())
-                                        .add(entry));
+        List<Member> sorted = new ArrayList<>(members);
+        sorted.sort(Comparator.comparing(Member::id)); // the order is the same on all nodes
+        for (Member member : sorted) {
+            if (member.isVisible()) {
+                for (Instance instance : member.instances()) {
+                    entries.computeIfAbsent(key(instance.service()), key -> new ArrayList<>())
+                            .add(new CatalogEntry(member.id(), member.callerStatus(), instance));
+                }
+            }
+        }
         SortedMap<String, Service> next = new TreeMap<>();
         entries.forEach(
                 (key, all) -> {

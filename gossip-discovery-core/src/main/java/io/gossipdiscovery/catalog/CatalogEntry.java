@@ -2,11 +2,8 @@ package io.gossipdiscovery.catalog;
 
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
-import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-
-import java.util.stream.Stream;
 
 /**
  * An instance in the catalog. Immutable.
@@ -15,11 +12,6 @@ import java.util.stream.Stream;
  * @param status ALIVE, or SUSPECT if callers should avoid that node
  */
 public record CatalogEntry(NodeId node, MemberStatus status, Instance instance) {
-    /** Returns an entry for each instance of a member. */
-    static Stream<CatalogEntry> of(Member member) {
-        return member.instances().stream()
-                .map(instance -> new CatalogEntry(member.id(), member.callerStatus(), instance));
-    }
 
     /** Returns whether the instance accepts calls, and its node is alive. */
     public boolean isTrusted() {

@@ -163,7 +163,7 @@ public final class History implements SwimListener {
         changes++;
         lastChange = now();
         if (after != null) {
-            member(after.id()).changed(before, after);
+            member(after.id()).changed(before, after, lastChange);
         } else if (before != null) {
             members.remove(before.id().address());
         }

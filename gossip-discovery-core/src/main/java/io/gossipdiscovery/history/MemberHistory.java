@@ -52,7 +52,7 @@ final class MemberHistory {
         this.history = history;
     }
 
-    void changed(@Nullable Member before, Member after) {
+    void changed(@Nullable Member before, Member after, Instant now) {
         Member same = before != null && before.id().equals(after.id()) ? before : null;
         latest = after;
         Member known = named;
@@ -60,7 +60,7 @@ final class MemberHistory {
         if (known == null || after.firstInstance().isPresent()) {
             named = after;
         }
-        status = nextStatus(same, after);
+        status = nextStatus(same, after, now);
         if (same == null || !after.status().isLive()) {
             agreement = Agreement.UNKNOWN;
         }
@@ -141,18 +141,17 @@ final class MemberHistory {
     /**
      * @param before previous state of the member, or null if it is new or has restarted
      */
-    private Status nextStatus(@Nullable Member before, Member after) {
+    private Status nextStatus(@Nullable Member before, Member after, Instant now) {
         // If the member started after this node, this node has seen all the member's changes.
         boolean sawStart = after.id().generation() >= history.self.generation();
-        Instant since = before != null || sawStart ? history.now() : null;
+        Instant since = before != null || sawStart ? now : null;
         if (before != null && before.status() == after.status()) {
             since = status.since();
         } else if (after.status() == MemberStatus.DEAD) {
             since = status.deadAt();
         }
         boolean sawServices = sawStart || before != null && before.metadata().isPresent();
-        Map<Instance.Key, Instant> instances =
-                instances(before, after, sawServices ? history.now() : null);
+        Map<Instance.Key, Instant> instances = instances(before, after, sawServices ? now : null);
         return after.status() == MemberStatus.SUSPECT || after.status() == MemberStatus.DEAD
                 ? new Status(
                         since, status.evidence(), status.reporters(), status.deadAt(), instances)

@@ -58,7 +58,7 @@ public record Member(
 
     /** Returns the member's instances, or an empty list until its metadata has arrived. */
     public List<Instance> instances() {
-        return metadata.map(NodeMetadata::instances).orElse(List.of());
+        return metadata.isPresent() ? metadata.get().instances() : List.of();
     }
 
     /**

@@ -84,7 +84,7 @@ public final class Node implements ProtocolDriver.Owner {
     private final MessageHandlers messageHandlers;
     private final Messaging messaging;
     private final Map<String, String> facts = new ConcurrentSkipListMap<>();
-    private boolean hasPeers;
+
     private final AtomicBoolean isLeaving = new AtomicBoolean();
     private final AtomicBoolean isClosing = new AtomicBoolean();
     private final AtomicBoolean hasFailed = new AtomicBoolean();
@@ -241,7 +241,8 @@ public final class Node implements ProtocolDriver.Owner {
     }
 
     public CompletableFuture<Void> joined() {
-        return joined.copy();
+        // The asynchronous stage keeps callbacks of the application off the event loop.
+        return joined.isDone() ? joined.copy() : joined.thenRunAsync(() -> {});
     }
 
     /** Returns whether this node is a member that has not begun to leave. */
@@ -301,9 +302,8 @@ public final class Node implements ProtocolDriver.Owner {
     @Override
     public void turnEnded() {
         view.publish(swim);
-        if (view.peers() > 0 && !hasPeers) {
-            hasPeers = true;
-            joined.completeAsync(() -> null); // callbacks must not run on the event loop
+        if (view.peers() > 0) {
+            joined.complete(null);
         }
         started.complete(null);
     }

@@ -53,16 +53,18 @@ final class PeerSearch {
 
     /** Starts resolving the seeds periodically. Passes the addresses to {@code found} each time. */
     void start(Consumer<List<Address>> found) {
-        threads.seeds().execute(() -> lookUp(found));
+        if (seeds.isLiteral()) {
+            seeds.resolve(found); // IP addresses need no look-up, and so no thread
+        } else {
+            threads.seeds().execute(() -> lookUp(found));
+        }
         threads.background().schedule(this::warnIfAlone, WARN_SECONDS, TimeUnit.SECONDS);
     }
 
     private void lookUp(Consumer<List<Address>> found) {
         seeds.resolve(found);
-        if (!seeds.isLiteral()) {
-            long seconds = view.peers() == 0 ? LOOK_UP_SECONDS_ALONE : LOOK_UP_SECONDS;
-            threads.seeds().schedule(() -> lookUp(found), seconds, TimeUnit.SECONDS);
-        }
+        long seconds = view.peers() == 0 ? LOOK_UP_SECONDS_ALONE : LOOK_UP_SECONDS;
+        threads.seeds().schedule(() -> lookUp(found), seconds, TimeUnit.SECONDS);
     }
 
     /** Records the result of a TCP connection attempt, so {@link #explain} can report it. */

@@ -17,6 +17,8 @@ record HostSeed(String host, int port) implements SeedSource {
 
     private static final Pattern FORM = Pattern.compile("(" + NAME + "|\\[.+]):(\\d{1,5})");
 
+    private static final Pattern LITERAL = Pattern.compile("[\\d.]+|\\[.+]");
+
     /**
      * Reads {@code host:port}.
      *
@@ -37,7 +39,7 @@ record HostSeed(String host, int port) implements SeedSource {
 
     /** Returns whether the host is an IP address, which needs no look-up. */
     boolean isLiteral() {
-        return host.matches("[\\d.]+|\\[.+]");
+        return LITERAL.matcher(host).matches();
     }
 
     @Override

@@ -65,17 +65,26 @@ final class Publisher {
 
     /** Publishes an event and returns its number. */
     long publish(Message.EventItem item) {
+        if (events.latest() == 0) {
+            resetReceivers();
+        }
         long number = events.add(item, context.timers().elapsedNanos());
         startRoundWithin(0);
         return number;
     }
 
     void memberChanged(MemberChange change) {
+        if (events.latest() == 0) {
+            return; // most nodes never publish, so they keep no state for each member
+        }
         Member before = change.before();
         Member after = change.after();
         if (change.member() == members.self()) {
             if (before != null && after != null && !before.id().equals(after.id())) {
-                startAgain();
+                // Members see a new publisher after a generation change.
+                events.dropAll(context.timers().elapsedNanos());
+                resetReceivers();
+                startRoundWithin(0);
             }
             return;
         }
@@ -85,19 +94,12 @@ final class Publisher {
         }
         if (after != null && after.status().isLive() && !receivers.containsKey(after.id())) {
             receivers.put(after.id(), new Receiver());
-            if (events.latest() > 0) {
-                startRoundWithin(0);
-            }
+            startRoundWithin(0);
         }
     }
 
-    /** Resets delivery after a generation change: members now see a new publisher. */
-    private void startAgain() {
-        events.dropAll(context.timers().elapsedNanos());
-        for (MemberState member : members.live()) {
-            receivers.put(member.id(), new Receiver());
-        }
-        startRoundWithin(0);
+    private void resetReceivers() {
+        members.live().forEach(member -> receivers.put(member.id(), new Receiver()));
     }
 
     /** Records which events a member has confirmed, and schedules sending the rest. */

@@ -180,8 +180,11 @@ final class Bytes {
     String text(String value, int maxBytes) {
         byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
         byte[] copy = array(bytes, (int) varint(bytes.length, maxBytes));
-        String text = new String(copy, StandardCharsets.UTF_8); // replaces invalid bytes
-        check(Arrays.equals(copy, text.getBytes(StandardCharsets.UTF_8)), Rejection.MALFORMED);
+        String text = new String(copy, StandardCharsets.UTF_8); // invalid bytes become U+FFFD
+        boolean isValid =
+                text.indexOf('\uFFFD') < 0
+                        || Arrays.equals(copy, text.getBytes(StandardCharsets.UTF_8));
+        check(isValid, Rejection.MALFORMED);
         return text;
     }
 

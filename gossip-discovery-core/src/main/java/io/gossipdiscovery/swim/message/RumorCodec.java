@@ -39,13 +39,12 @@ public final class RumorCodec {
 
     public static byte[] encode(Rumor rumor) {
         int metadataBytes = rumor instanceof Rumor.Metadata it ? it.content().length : 0;
-        ByteBuffer content = ByteBuffer.allocate(MAX_SMALL_BYTES + metadataBytes);
-        rumor.transfer(Bytes.to(content));
-        content.flip();
-        ByteBuffer out = ByteBuffer.allocate(MAX_PREFIX_BYTES + content.remaining());
-        out.put((byte) (1 + CLASSES.indexOf(rumor.getClass())));
-        Bytes.writeVarint(out, content.remaining());
-        out.put(content);
+        ByteBuffer out = ByteBuffer.allocate(MAX_PREFIX_BYTES + MAX_SMALL_BYTES + metadataBytes);
+        rumor.transfer(Bytes.to(out.position(MAX_PREFIX_BYTES)));
+        int length = out.position() - MAX_PREFIX_BYTES;
+        out.rewind().put((byte) (1 + CLASSES.indexOf(rumor.getClass())));
+        Bytes.writeVarint(out, length);
+        out.put(out.array(), MAX_PREFIX_BYTES, length); // closes the gap after a short prefix
         return Arrays.copyOf(out.array(), out.position());
     }
 
