@@ -43,9 +43,9 @@ import java.util.function.Supplier;
  * }
  * }</pre>
  *
- * <p>Thread-safe. Reading returns at once, does no I/O and never fails: without a network, or after
- * it is closed, a node returns what it knew last. Only listeners passed to {@link #start} run on
- * the event loop. All threads are daemons.
+ * <p>Thread-safe. Getters do no I/O. If the network is down or the node is closed, they return the
+ * last known state. Callbacks run off the event loop, except for listeners passed to {@link
+ * #start}. All threads are daemons.
  */
 public final class GossipDiscovery implements AutoCloseable {
     private final Node node;
@@ -158,9 +158,9 @@ public final class GossipDiscovery implements AutoCloseable {
     }
 
     /**
-     * Waits until other nodes have confirmed that they know the current instances of this node.
-     * Completes after the timeout at the latest, with the number of nodes that confirmed. If this
-     * node is closed earlier, it completes exceptionally.
+     * Returns a future that completes when enough peers have acknowledged this node's current
+     * instances. On timeout, the future completes normally with the count so far. It fails if this
+     * node is closed first.
      *
      * @param fraction part of the other live nodes that must confirm, 0 to 1
      */
@@ -169,8 +169,8 @@ public final class GossipDiscovery implements AutoCloseable {
     }
 
     /**
-     * Announces all instances as {@code DRAINING}, and waits until all other nodes know it. Then no
-     * node sends new calls to them.
+     * Announces this node's instances as {@code DRAINING}, so callers prefer other instances. The
+     * future completes when all peers have acknowledged the change, or on timeout.
      *
      * @param timeout maximum time to wait; the instances stay draining
      */
@@ -179,7 +179,7 @@ public final class GossipDiscovery implements AutoCloseable {
         return node.awaitVisible(1, timeout);
     }
 
-    /** Returns the API for sending events and questions to the applications in the cluster. */
+    /** Returns the API for publish/subscribe and request/response messaging between nodes. */
     public Messaging messaging() {
         return node.messaging();
     }
@@ -217,8 +217,8 @@ public final class GossipDiscovery implements AutoCloseable {
     }
 
     /**
-     * Probes the node at an address now. Useful if the application doubts that the node works, for
-     * example after a failed call. The node becomes suspect only if the probe fails.
+     * Probes the member at this address immediately, for example after a call to it failed. The
+     * member becomes suspect only if the probe fails.
      */
     public void checkNow(Address address) {
         node.checkNow(address);
@@ -260,7 +260,7 @@ public final class GossipDiscovery implements AutoCloseable {
 
     /**
      * Returns a counter that increases when {@link #members}, {@link #catalog} or {@link #events}
-     * change, or when the status or agreement in an {@link Explanation} changes.
+     * change, or when a member's {@link Explanation#status} or {@link Explanation#agreement} does.
      */
     public long changes() {
         return node.view().changes() + node.history().changes();
@@ -285,8 +285,8 @@ public final class GossipDiscovery implements AutoCloseable {
     }
 
     /**
-     * Returns whether other nodes reply, but cannot reach the advertised address of this node. They
-     * will consider it dead.
+     * Returns whether peers seem unable to reach this node's advertised address: they reply to this
+     * node's probes, but none of their probes has arrived.
      */
     public boolean isUnreached() {
         return node.isUnreached();

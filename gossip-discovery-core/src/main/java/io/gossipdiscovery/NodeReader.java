@@ -73,7 +73,7 @@ public final class NodeReader {
         cipher = new PacketCipher(cluster, new KeySource(config).read(), random);
     }
 
-    /** Thrown if the node cannot decrypt the request because its key or cluster name differs. */
+    /** Thrown if the contacted node uses a different key or cluster name than this reader. */
     public static final class WrongKeyException extends IOException {
         private static final long serialVersionUID = 1L;
 

@@ -56,8 +56,8 @@ public final class Catalog {
     }
 
     /**
-     * Returns the instances to call, selected by the first {@link #PREFERENCE} filter that matches
-     * any. The service name is case-insensitive.
+     * Returns the instances to call: those that are UP on an ALIVE node, otherwise any that are UP,
+     * otherwise those that are DRAINING. The service name is case-insensitive.
      */
     public List<CatalogEntry> routable(String service) {
         return service(service).routable();

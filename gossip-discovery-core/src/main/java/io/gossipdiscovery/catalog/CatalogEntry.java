@@ -13,12 +13,12 @@ import io.gossipdiscovery.model.NodeId;
  */
 public record CatalogEntry(NodeId node, MemberStatus status, Instance instance) {
 
-    /** Returns whether the instance accepts calls, and its node is alive. */
+    /** Returns whether the instance is {@code UP} and its node is {@code ALIVE}. */
     public boolean isTrusted() {
         return isUp() && status == MemberStatus.ALIVE;
     }
 
-    /** Returns whether the instance accepts calls. */
+    /** Returns whether the instance's status is {@code UP}. */
     public boolean isUp() {
         return instance.status() == InstanceStatus.UP;
     }

@@ -43,7 +43,6 @@ public final class Watchers {
         return watch;
     }
 
-    /** Returns whether there are watchers. */
     public boolean isWatched() {
         return !watches.isEmpty();
     }

@@ -5,11 +5,10 @@ import java.time.Duration;
 /**
  * How members are probed (SWIM 3.1, Lifeguard IV-A).
  *
- * @param interval time between two probes by a node. A dead member gets its first failed probe
- *     after one interval on average, at any cluster size. Default 1 s
- * @param timeout time for one attempt. Several times the usual round trip. Default 200 ms
- * @param attempts direct pings in one probe. All must fit into the interval. At least 2, because
- *     helpers are asked from the second one on. Default 3
+ * @param interval time between two probes by a node. Default 1 s
+ * @param timeout time to wait for the reply to a ping; allow several round trips. Default 200 ms
+ * @param attempts maximum direct pings per probe. At least 2, because indirect pings start with the
+ *     first retry. {@code attempts × timeout} must not exceed the interval. Default 3
  * @param helpers number of members asked to ping the target indirectly on each retry. Default 3
  * @param healthCeiling maximum factor by which a node extends its timeouts while it seems to be
  *     slow or badly connected itself. 1 means that it never extends them. Default 8

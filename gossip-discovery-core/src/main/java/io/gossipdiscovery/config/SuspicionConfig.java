@@ -3,20 +3,20 @@ package io.gossipdiscovery.config;
 import java.time.Duration;
 
 /**
- * How long a suspected member has to refute before it is declared dead (Lifeguard IV-B).
+ * Timeouts after which a suspected member is declared dead (Lifeguard IV-B).
  *
- * @param minimum timeout after enough other nodes have confirmed the suspicion. Long enough for a
- *     rumor to reach the suspect and return, and for an ordinary JVM pause. Default 2 s
+ * @param minimum timeout after enough other nodes have confirmed the suspicion. Should cover a
+ *     gossip round trip to the suspect and an ordinary JVM pause. Default 2 s
  * @param maximumFactor timeout without confirmations, as a multiple of the minimum. Default 3
  * @param confirmations number of nodes, besides the first, that must report the suspicion before
  *     the minimum applies. Small clusters need fewer. Default 3
- * @param frozenTimeout timeout of a suspect that accepts connections but does not reply. Callers
- *     avoid it at once, but it may only be paused. Default 30 s
- * @param isolationTimeout maximum time for which a node that gets no replies at all declares nobody
- *     dead. Default 5 min
- * @param flapLimit number of flaps within about a minute after which callers avoid a member. A flap
- *     is a restart without leaving, or a reply after being declared dead. 0 turns this off. Default
- *     3
+ * @param frozenTimeout timeout for a suspect that accepts connections but does not reply. It is
+ *     longer because such a process may only be paused. Default 30 s
+ * @param isolationTimeout how long a node that gets no replies assumes that its own network has
+ *     failed, and so declares no member dead. Default 5 min
+ * @param flapLimit callers avoid a member after this many flaps, each within a minute of the
+ *     previous one. A flap is a restart without a graceful leave, or a return after being declared
+ *     dead. 0 turns this off. Default 3
  */
 public record SuspicionConfig(
         Duration minimum,

@@ -13,11 +13,11 @@ import javax.crypto.spec.SecretKeySpec;
 /**
  * One entry in the list of keys: a secret of the cluster, or {@link #PLAIN} for no encryption.
  *
- * <p>Each key has a mark, a number from 1 to 255 that shows which key a packet needs. The mark does
- * not reveal the secret, so it may be logged.
+ * <p>Each key has a one-byte id, called its mark, that tells the receiver which key encrypted a
+ * packet. The id does not reveal the secret, so it may be logged.
  */
 public final class EncryptionKey {
-    /** Stands for packets that are not encrypted. Its mark is 0. */
+    /** Placeholder key, with id 0, that means "no encryption". */
     public static final EncryptionKey PLAIN = new EncryptionKey(0, new byte[1]);
 
     /** The configuration value that selects {@link #PLAIN} (no encryption). */
@@ -43,7 +43,7 @@ public final class EncryptionKey {
     /**
      * Reads a key from the settings: 32 bytes in base64, or the word {@code plain}.
      *
-     * @param cluster name of the cluster. Clusters with the same secret still use different keys
+     * @param cluster cluster name; the AES key is derived from both the secret and this name
      * @throws IllegalArgumentException if the text is not a valid key. The message omits the text
      *     and suggests a newly generated key
      */
@@ -83,7 +83,7 @@ public final class EncryptionKey {
         return aes;
     }
 
-    /** Returns the mark as two hexadecimal digits, or {@code plain}. Never the secret. */
+    /** Returns the key's one-byte id in hex, or {@code plain}. Never includes the secret. */
     @Override
     public String toString() {
         return text(mark);

@@ -3,9 +3,9 @@ package io.gossipdiscovery.encryption;
 import java.util.List;
 
 /**
- * The keys that a node accepts. It encrypts with the first one. To change the key of a running
- * cluster, add the new key at the end on all nodes, then move it to the front, then remove the old
- * one.
+ * The keys that a node accepts. The first key encrypts outgoing packets. To change the key of a
+ * running cluster, add the new key at the end on all nodes, then move it to the front, then remove
+ * the old one.
  */
 public record KeyRing(List<EncryptionKey> keys) {
     public KeyRing {
@@ -13,10 +13,10 @@ public record KeyRing(List<EncryptionKey> keys) {
     }
 
     /**
-     * Reads keys from the settings. Without any, packets are not encrypted.
+     * Parses the configured keys. An empty list disables encryption.
      *
-     * @throws IllegalArgumentException if a key is invalid, or if two keys have the same mark
-     *     (one-byte id), which would make a key rotation impossible to track
+     * @throws IllegalArgumentException if a key is invalid, or if two keys have the same one-byte
+     *     id
      */
     public static KeyRing parse(List<String> texts, String cluster) {
         List<EncryptionKey> keys =
@@ -40,10 +40,7 @@ public record KeyRing(List<EncryptionKey> keys) {
         return keys.get(0);
     }
 
-    /**
-     * Returns the last key in the list. It changes with each step of a key rotation, so it shows
-     * this node's progress.
-     */
+    /** Returns the last key in the list. Nodes compare last keys to track a key rotation. */
     EncryptionKey last() {
         return keys.get(keys.size() - 1);
     }

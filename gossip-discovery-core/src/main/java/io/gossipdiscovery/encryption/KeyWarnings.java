@@ -36,10 +36,10 @@ public final class KeyWarnings {
     }
 
     /**
-     * Warns that another node uses another key or none, unless there was a warning recently.
+     * Logs a key mismatch with a peer, unless one was logged for that host recently.
      *
-     * @param ownKey mark of the key that this node uses, 0 for none
-     * @param otherKey mark of the key that the other node uses, 0 for none
+     * @param ownKey id of the key that this node uses, 0 for none
+     * @param otherKey id of the key that the other node uses, 0 for none
      */
     public void keysDiffer(Address other, int ownKey, int otherKey, long nowNanos) {
         warnings.values().removeIf(last -> nowNanos - last.nanos >= REPEAT_NANOS);
@@ -51,7 +51,7 @@ public final class KeyWarnings {
         writer.accept(() -> log.warn("Cannot exchange packets with {}: {}", other, text));
     }
 
-    /** Returns the last warning about a node, or null if there was none. */
+    /** Returns the last key mismatch warning logged about this address, or null if none. */
     public @Nullable String about(Address other) {
         Warning warning = warnings.get(other.host());
         return warning != null && warning.other.equals(other) ? warning.text : null;

@@ -21,15 +21,14 @@ import javax.crypto.spec.GCMParameterSpec;
  * Encrypts and decrypts the packets of one node with AES-256-GCM. Accepts each packet only once.
  *
  * <pre>
- * packet = "GS" · key mark 1 · last key mark 1 · session 8 · counter 4 · encrypted content · tag 12
+ * "GS" | key id (1 byte) | id of last key (1) | session (8) | counter (4) | ciphertext | tag (12)
  * </pre>
  *
- * <p>The session is random, and the counter grows with each packet. Together they are the nonce, so
- * no nonce is used twice. UDP and TCP have sessions of their own, because a TCP packet may arrive
- * much later than others.
+ * <p>The nonce is a random session id plus a packet counter. UDP and TCP use separate sessions, so
+ * that a slow TCP packet is not mistaken for a replay after many newer UDP packets.
  *
- * <p>Replay state is lost on restart. This is safe, because the protocol accepts only packets
- * addressed to the new generation. Not thread-safe, except where noted.
+ * <p>A restart clears the record of received packets, but the protocol rejects packets addressed to
+ * the previous process. Not thread-safe, except where noted.
  */
 public final class PacketCipher {
     /** Number of bytes that encryption adds to a packet. */
@@ -48,10 +47,10 @@ public final class PacketCipher {
     private final PacketPrefix prefix;
     private final RandomGenerator random;
 
-    /** Replay window by session id. Each sender has one session for UDP and one for TCP. */
+    /** Packet numbers already received, by the sender's session id. Used to reject replays. */
     private final Map<Long, ReplayWindow> sessions = new RecentEntries<>();
 
-    /** Mark (one-byte id) of the last key in each peer's key ring, to track key rotation. */
+    /** Id of the last key in each peer's key list. Shows which peers lag in a key rotation. */
     private final Map<Address, Integer> lastKeys =
             Collections.synchronizedMap(new RecentEntries<>());
 
@@ -62,9 +61,9 @@ public final class PacketCipher {
     private volatile KeyRing keys;
 
     /**
-     * Creates a cipher with new sessions.
+     * Creates a cipher for one node.
      *
-     * @param random must be unpredictable, except in simulations
+     * @param random source of nonces; must be unpredictable, except in simulations
      */
     public PacketCipher(String cluster, KeyRing keys, RandomGenerator random) {
         this.prefix = new PacketPrefix(cluster);
@@ -89,7 +88,7 @@ public final class PacketCipher {
         return lastKeys.getOrDefault(node, -1) == keys.last().mark();
     }
 
-    /** Encrypts a packet, unless the first key is {@code plain}. */
+    /** Encrypts a packet, or returns it unchanged if this node is set to send plaintext. */
     public ByteBuffer encrypt(TransportKind transport, ByteBuffer packet) {
         EncryptionKey key = keys.first();
         if (key == EncryptionKey.PLAIN) {
@@ -113,7 +112,7 @@ public final class PacketCipher {
     }
 
     /**
-     * Decrypts a packet. Returns packets that are not encrypted unchanged, if they are allowed.
+     * Decrypts a packet. If plaintext is allowed, an unencrypted packet is returned unchanged.
      *
      * @throws InvalidPacketException if the packet must be ignored
      */
@@ -147,8 +146,8 @@ public final class PacketCipher {
     }
 
     /**
-     * Returns the reply to a packet that this node cannot read. It contains only the mark of this
-     * node's key, so that the other node can log the reason.
+     * Builds the reply to a packet that this node cannot decrypt. The reply carries only the id of
+     * this node's key, so that the sender can log the key mismatch.
      */
     public ByteBuffer refusal() {
         return ByteBuffer.allocate(NONCE_AT)
@@ -158,12 +157,12 @@ public final class PacketCipher {
                 .flip();
     }
 
-    /** Whether a packet is a {@link #refusal}: its sender cannot read the packets of this node. */
+    /** Returns whether the packet is a peer's notice that it cannot decrypt this node's packets. */
     public static boolean isRefusal(ByteBuffer packet) {
         return packet.remaining() == NONCE_AT && startsWith(packet, MAGIC);
     }
 
-    /** Returns the mark of the key that a packet needs, or 0 if it is not encrypted. */
+    /** Returns the id of the key that encrypted the packet, or 0 for an unencrypted packet. */
     public static int keyMark(ByteBuffer packet) {
         return packet.remaining() >= NONCE_AT && startsWith(packet, MAGIC)
                 ? packet.get(packet.position() + KEY_AT) & 0xff
@@ -189,7 +188,7 @@ public final class PacketCipher {
         throw new InvalidPacketException(reason);
     }
 
-    /** Initializes the cipher. The GCM tag also authenticates the key marks and transport kind. */
+    /** Initializes AES-GCM, with the header's key ids and the transport kind as associated data. */
     private static void init(
             Cipher cipher, int mode, EncryptionKey key, TransportKind transport, byte[] packet)
             throws GeneralSecurityException {
@@ -232,7 +231,7 @@ public final class PacketCipher {
     private static final class RecentEntries<K, V> extends LinkedHashMap<K, V> {
         private static final long serialVersionUID = 1L;
 
-        /** Maximum number of entries. Packets of an evicted session could be replayed. */
+        /** Maximum number of entries. Evicting a sender's entry allows replays of its packets. */
         private static final int CAPACITY = 1 << 17;
 
         RecentEntries() {

@@ -5,8 +5,8 @@ import io.gossipdiscovery.model.Address;
 import java.util.Arrays;
 
 /**
- * Sliding window of the packet numbers received in one session. Detects replays, but allows packets
- * to arrive out of order.
+ * Sliding window of the packet numbers received from one sender. Detects replays, but allows
+ * packets to arrive out of order.
  */
 final class ReplayWindow {
     /** Window size in packets. Packets older than the window are rejected as replays. */

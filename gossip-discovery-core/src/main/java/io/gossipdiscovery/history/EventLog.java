@@ -9,7 +9,7 @@ import org.slf4j.event.Level;
 
 import java.util.function.Consumer;
 
-/** Logs events, and names members by the service that they run. */
+/** Writes cluster events to the log, identifying each member by its service name. */
 public final class EventLog implements Consumer<ClusterEvent> {
     private final Logger log;
     private final Consumer<Runnable> writer;
@@ -56,7 +56,7 @@ public final class EventLog implements Consumer<ClusterEvent> {
         }
     }
 
-    /** Returns the first service of a node and its address, such as "stock at 10.0.0.7:8080". */
+    /** Returns the service and address of the member's first instance: "stock at 10.0.0.7:8080". */
     private static String name(Member member) {
         if (member.instances().isEmpty()) {
             return "Node " + member.id().address();

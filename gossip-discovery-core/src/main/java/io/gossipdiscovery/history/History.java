@@ -32,10 +32,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/**
- * Bounded diagnostic history of a node: events, member histories and statistics. The protocol never
- * reads it, so wall-clock timestamps are safe here. Thread-safe.
- */
+/** Bounded diagnostic history of a node: events, member histories and statistics. Thread-safe. */
 public final class History implements SwimListener {
     /** Maximum number of events. The oldest is dropped first. */
     private static final int MAX_EVENTS = 500;
@@ -45,15 +42,15 @@ public final class History implements SwimListener {
     /** Minimum time between two history entries for published events with the same name. */
     private static final Duration PUBLISHED_INTERVAL = Duration.ofMinutes(10);
 
-    /** Maximum number of event names per {@link #PUBLISHED_INTERVAL}. Others are not recorded. */
+    /** Maximum number of distinct application event names recorded in ten minutes. */
     private static final int MAX_PUBLISHED = 32;
 
-    /** How long a member's view must differ from this node's before DISAGREED is recorded. */
+    /** How long a peer's member list must differ from this node's before an event is recorded. */
     private static final Duration DISAGREES_AFTER = Duration.ofSeconds(10);
 
     /**
-     * How long to ignore view mismatches after this node's view changes. Views always differ
-     * briefly while a change spreads.
+     * How long after a member change to ignore peers whose member list differs from this node's.
+     * Such differences are normal until gossip has spread the change.
      */
     private static final Duration QUIET = Duration.ofSeconds(2);
 
@@ -92,7 +89,7 @@ public final class History implements SwimListener {
         add(new ClusterEvent(now(), Kind.STARTED, null));
     }
 
-    /** Returns a counter that increases with each new event, member change or agreement change. */
+    /** Returns a counter that increases when an event is added or a member's state changes. */
     public synchronized long changes() {
         return changes;
     }
@@ -130,7 +127,7 @@ public final class History implements SwimListener {
                 steps.isEmpty() ? 0 : countAgreeingSince(steps.get(steps.size() - 1).at()));
     }
 
-    /** Counts the live members whose view matched this node's view after the given time. */
+    /** Counts the live peers whose member list matched this node's after the given time. */
     private int countAgreeingSince(Instant time) {
         return (int)
                 members.values().stream()
@@ -237,8 +234,8 @@ public final class History implements SwimListener {
     }
 
     /**
-     * Records only the start of an isolation. It can time out while this node is still cut off, so
-     * {@link #probeEnded} records the end when a member replies.
+     * Records when this node loses contact with all peers. Recovery is recorded in {@link
+     * #probeEnded} instead, because {@code isIsolated} also becomes false after a timeout.
      */
     @Override
     public synchronized void isolationChanged(boolean isIsolated) {

@@ -27,12 +27,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
-/**
- * The status of the member at one address, and the steps that led to it. Guarded by the lock of
- * {@link History}.
- */
+/** The status and recent history of one member. Guarded by the lock of {@link History}. */
 final class MemberHistory {
-    /** Maximum number of steps. The oldest is dropped first. */
+    /** Maximum number of history entries per member. The oldest is dropped first. */
     static final int MAX_STEPS = 24;
 
     /** Upper bound for the time since a member's death. Larger values in a rumor are clamped. */
@@ -45,7 +42,7 @@ final class MemberHistory {
     @Nullable Instant lastReply;
     @Nullable Member latest;
 
-    /** The member's last snapshot with services. Supplies its name after it restarts or leaves. */
+    /** The member's last state that listed services. Used to name the member in events. */
     @Nullable Member named;
 
     MemberHistory(History history) {
@@ -82,7 +79,7 @@ final class MemberHistory {
         }
     }
 
-    /** Records a status change. A suspicion creates an event only once callers avoid the member. */
+    /** Records a change of the member's status in its history and in the event log. */
     private void statusChanged(Member before, Member after, Status last) {
         boolean wasLive = before.status().isLive();
         if (before.status() != after.status() && after.status() == MemberStatus.ALIVE) {
@@ -202,7 +199,7 @@ final class MemberHistory {
     /**
      * Records a suspicion about the member. Called before its status changes.
      *
-     * @param deadAt when the member will be declared dead, or null if it has already refuted
+     * @param deadAt when the member will be declared dead, or null if the suspicion is refuted
      */
     void suspected(Rumor.Suspect suspicion, int reporters, @Nullable Instant deadAt) {
         FailureEvidence evidence = suspicion.evidence();
@@ -230,7 +227,7 @@ final class MemberHistory {
         addReport(Kind.DECLARED_DEAD, "declared dead", by, report);
     }
 
-    /** Adds a step such as "suspected by this node and cart-2: no reply". */
+    /** Adds a history entry such as "suspected by this node and cart-2: no reply". */
     private void addReport(Kind kind, String verb, List<NodeId> by, Report report) {
         List<String> names =
                 by.stream()
@@ -259,7 +256,10 @@ final class MemberHistory {
         return new ClusterEvent(history.now(), kind, named);
     }
 
-    /** Records an event, except during a rejoin. For this node itself, records only STATUS. */
+    /**
+     * Adds an event to the event log, unless this node is rejoining the cluster. Events about this
+     * node itself are added only if they report a change of instance status.
+     */
     private void addEvent(ClusterEvent event) {
         boolean isOwn = named != null && named.id().address().equals(history.self.address());
         if (!history.isRejoining && (!isOwn || event.kind() == ClusterEvent.Kind.STATUS)) {

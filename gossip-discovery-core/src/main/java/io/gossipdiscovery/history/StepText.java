@@ -5,7 +5,7 @@ import io.gossipdiscovery.model.FailureEvidence;
 
 import java.util.List;
 
-/** Creates the texts of the steps in {@link MemberHistory}. */
+/** Formats probe results and failure reasons for a member's history. */
 final class StepText {
     private StepText() {}
 

@@ -8,13 +8,13 @@ import java.time.Instant;
 /**
  * Something that happened in the cluster, as one node saw it. Immutable.
  *
- * @param at when it began; or when it ended, if there is a duration
+ * @param at when the event happened; for an event with a duration, when it ended
  * @param member snapshot of the affected member with only its first instance; null if the event is
  *     about this node
  * @param evidence why the member was suspect or dead; null for other events
- * @param duration how long it lasted; null for events that have no end
- * @param detail the former version of a restarted member, who declared a member dead and why, why
- *     an instance was ejected, or the name of a published event; otherwise null
+ * @param duration length of the outage, pause or other condition that just ended; otherwise null
+ * @param detail the previous application version (RESTARTED), the reporters and reason (DIED), the
+ *     reason (EJECTED) or the event name (PUBLISHED); otherwise null
  */
 public record ClusterEvent(
         Instant at,
@@ -24,13 +24,13 @@ public record ClusterEvent(
         @Nullable Duration duration,
         @Nullable String detail) {
 
-    /** What happened. */
+    /** The type of a cluster event. */
     public enum Kind {
         /** This node started. */
         STARTED,
-        /** A process started, and its services are known now. */
+        /** A new member joined the cluster and announced its services. */
         JOINED,
-        /** A new process took the address of a member, and its services are known now. */
+        /** A member restarted at the same address and announced its services. */
         RESTARTED,
         /** The member left the cluster gracefully. */
         LEFT,
@@ -38,7 +38,7 @@ public record ClusterEvent(
         SUSPECTED,
         /** The member was declared dead. */
         DIED,
-        /** A suspect replied again. */
+        /** A suspected member turned out to be alive. */
         RECOVERED,
         /** A member that was declared dead is alive. */
         RETURNED,
@@ -48,16 +48,13 @@ public record ClusterEvent(
         STATUS,
         /** This application stopped calling an instance, because a call failed. */
         EJECTED,
-        /**
-         * An application published an event. Recorded once in ten minutes for each name, because
-         * there may be thousands.
-         */
+        /** An application published an event. Recorded at most once per name in ten minutes. */
         PUBLISHED,
         /** The member's view of the cluster differs from this node's view. */
         DISAGREED,
-        /** The member has the same view as this node again. */
+        /** The member's view of the cluster matches this node's view again. */
         AGREED,
-        /** No other member replied to this node any more. */
+        /** This node stopped getting replies from all other members. */
         ISOLATED,
         /** Other members reply to this node again. */
         RECONNECTED,

@@ -5,11 +5,11 @@ import java.util.List;
 /**
  * How a node encrypts its packets.
  *
- * @param keys marks of the keys that the node accepts, or {@code plain} for no encryption. The node
+ * @param keys ids of the keys that the node accepts, or {@code plain} for no encryption. The node
  *     encrypts with the first one
- * @param membersWithoutLastKey live members whose last key differs from this node's last key, or
- *     that do not encrypt yet. During a key rotation, take the next step when this list is empty.
- *     Always empty if there is only one key
+ * @param membersWithoutLastKey live members whose key list is not known to end with the same key as
+ *     this node's. During a key rotation, wait until this list is empty before changing the keys
+ *     again. Always empty if there is only one key
  */
 public record EncryptionStatus(List<String> keys, List<Address> membersWithoutLastKey) {
     public EncryptionStatus {

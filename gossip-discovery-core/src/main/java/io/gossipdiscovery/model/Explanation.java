@@ -12,11 +12,12 @@ import java.util.Optional;
  *
  * @param address the address of the member
  * @param member the current state of the member, or empty if it is not known
- * @param status since when and why it has its status
- * @param agreement whether it has the same view of the cluster as this node
- * @param lastReply when it last replied to a probe of this node, or null
- * @param steps what happened, the oldest first. Empty if the member never had a problem
- * @param confirmations number of live members whose view matched this node's after the last step
+ * @param status when and why the member entered its current status
+ * @param agreement whether the member has the same view of the cluster as this node
+ * @param lastReply when the member last replied to a probe from this node, or null
+ * @param steps the member's history, oldest first. Empty if the member never had a problem
+ * @param confirmations number of live members whose view of the cluster has matched this node's
+ *     since the newest history entry
  */
 public record Explanation(
         Address address,
@@ -32,10 +33,10 @@ public record Explanation(
      *
      * @param since when the status began, or null if this node did not see it begin
      * @param evidence the strongest evidence against a suspect or dead member, otherwise null
-     * @param reporters number of members that reported a suspect or dead member
+     * @param reporters number of nodes that reported this member as suspect or dead
      * @param deadAt when a suspect will be declared dead, or when a dead member died; otherwise
      *     null
-     * @param instances when each instance announced its status, if this node saw that
+     * @param instances when each service instance entered its current status, where known
      */
     public record Status(
             @Nullable Instant since,
@@ -52,17 +53,17 @@ public record Explanation(
      *
      * @param isSame whether the views match, or null if not yet known
      * @param lastSame when the views were last the same, or null
-     * @param differentSince since when they differ, or null
+     * @param differentSince when the views began to differ, or null
      */
     public record Agreement(
             @Nullable Boolean isSame,
             @Nullable Instant lastSame,
             @Nullable Instant differentSince) {
-        /** Placeholder until the member's view has been compared with this node's. */
+        /** Placeholder until the member's view of the cluster is compared with this node's. */
         public static final Agreement UNKNOWN = new Agreement(null, null, null);
     }
 
-    /** What happened to a member. */
+    /** The type of an entry in a member's history. */
     public enum Kind {
         /** The first status that this node received about the member was not {@code ALIVE}. */
         FOUND,
@@ -76,9 +77,9 @@ public record Explanation(
         DECLARED_DEAD,
         /** The member left the cluster. */
         LEFT,
-        /** The member refuted that it is suspect or dead. */
+        /** The member announced that it is alive after being suspected or declared dead. */
         REFUTED,
-        /** Another process took the address of the member. */
+        /** A new process replaced the member at the same address. */
         RESTARTED
     }
 
@@ -87,7 +88,7 @@ public record Explanation(
      *
      * @param text the event in one line
      * @param localHealth the health of this node at that time; 0 is healthy
-     * @param earlier whether it is about an earlier process at the address
+     * @param earlier whether the entry dates from before the member's latest restart
      * @param probe the probe of a {@code REPLY} or {@code NO_REPLY}, otherwise null
      * @param report what {@code SUSPECTED} or {@code DECLARED_DEAD} is based on, otherwise null
      */
@@ -139,7 +140,7 @@ public record Explanation(
      *
      * @param by {@link Member#name names} of the one or two reporters
      * @param reporters number of reporters so far
-     * @param deadAt when the member is declared dead if it does not refute; null if it is dead
+     * @param deadAt when the suspicion times out; null if it is refuted or the member is dead
      */
     public record Report(
             List<String> by, FailureEvidence evidence, int reporters, @Nullable Instant deadAt) {}

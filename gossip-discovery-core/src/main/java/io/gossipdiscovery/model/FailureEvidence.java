@@ -2,7 +2,7 @@ package io.gossipdiscovery.model;
 
 /** Why a node considers a member suspect. */
 public enum FailureEvidence {
-    /** There was no reply at all. */
+    /** The member did not reply to a probe, and the cause is unknown. */
     NO_REPLY,
     /** The member accepts TCP connections but does not reply. Most likely it is paused. */
     FROZEN,

@@ -74,7 +74,7 @@ public record Instance(
                 service, id, host, port, secure, status, version, new TreeMap<>(metadata));
     }
 
-    /** Returns a display name: {@code service/id}, or only the id if it starts with the service. */
+    /** Returns {@code service/id}, or just the id if the id starts with the service name. */
     public String name() {
         return id.startsWith(service) ? id : service + "/" + id;
     }

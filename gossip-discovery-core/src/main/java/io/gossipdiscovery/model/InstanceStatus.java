@@ -3,14 +3,14 @@ package io.gossipdiscovery.model;
 /** The announced status of an instance. Callers use UP instances, or DRAINING if none is UP. */
 public enum InstanceStatus {
     UP,
-    /** Not ready yet. */
+    /** The instance is starting and does not accept calls yet. */
     STARTING,
     /** The instance is shutting down, but still answers calls. */
     DRAINING,
     /** Taken out of service by an operator. */
     OUT_OF_SERVICE,
-    /** The application reports that it does not work. */
+    /** The application reports that the instance is unhealthy. */
     DOWN,
-    /** A status that this version does not know. */
+    /** A received status that this version of the library does not recognize. */
     UNKNOWN
 }

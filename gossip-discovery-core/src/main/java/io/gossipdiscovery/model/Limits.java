@@ -8,10 +8,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * Limits on what a node announces. A node cannot announce more, and ignores metadata of other nodes
- * that exceeds a limit.
- */
+/** Size limits for metadata and messages. A node ignores received metadata that exceeds them. */
 public final class Limits {
     /**
      * Maximum length of a service name, instance id, host, version, or name of a label or metadata
@@ -34,7 +31,7 @@ public final class Limits {
     /** Maximum size of everything that a node announces, in bytes. */
     public static final int NODE_METADATA_BYTES = 64 * 1024;
 
-    /** Maximum size of the payload of an event, a question or an answer, in bytes. */
+    /** Maximum payload size of an application event, request or response, in bytes. */
     public static final int PAYLOAD_BYTES = 64 * 1024;
 
     private Limits() {}
@@ -44,7 +41,7 @@ public final class Limits {
         return text.getBytes(StandardCharsets.UTF_8).length;
     }
 
-    /** Validates the name and payload size of an event, question or answer. */
+    /** Throws if an application message has an invalid name or too large a payload. */
     public static void checkMessage(String name, byte[] payload) {
         checkName("name", name);
         check("payload of '" + name + "'", payload.length, "bytes", PAYLOAD_BYTES);
@@ -68,7 +65,7 @@ public final class Limits {
         return text;
     }
 
-    /** Returns a checked copy, sorted so that all nodes see the same order. */
+    /** Checks the entries against the size limits and returns a sorted, unmodifiable copy. */
     static SortedMap<String, String> checkMetadata(String what, Map<String, String> entries) {
         if (entries.isEmpty()) {
             return Collections.emptySortedMap();

@@ -9,9 +9,9 @@ import java.util.Optional;
  *
  * @param incarnation a counter that the member raises to refute a suspicion
  * @param metadata what the member says about itself, or empty until this node has received it
- * @param isFlapping whether it failed and came back several times
- * @param isAvoided whether callers should avoid it: it is flapping, or it has not refuted a
- *     suspicion in the time that a healthy member needs
+ * @param isFlapping whether the member failed and came back several times
+ * @param isAvoided whether callers should prefer other members, because this one is flapping or has
+ *     not refuted a suspicion promptly
  */
 public record Member(
         NodeId id,
@@ -21,7 +21,7 @@ public record Member(
         boolean isFlapping,
         boolean isAvoided) {
 
-    /** Creates a member that callers avoid unless it is ALIVE. */
+    /** Creates a member with {@code isAvoided} set for every status except ALIVE. */
     public Member(
             NodeId id, MemberStatus status, long incarnation, Optional<NodeMetadata> metadata) {
         this(id, status, incarnation, metadata, false, status != MemberStatus.ALIVE);

@@ -8,8 +8,8 @@ import java.util.List;
 /**
  * A node's diagnostic report about one member. Immutable.
  *
- * @param udp packets by UDP. Each node pings all others, one after the other
- * @param tcp packets by TCP. Each node keeps connections to a few others only
+ * @param udp timing of the latest UDP packets exchanged with the member
+ * @param tcp timing of the latest TCP packets exchanged with the member, if any
  * @param history the member's history, one line per event. Empty unless only this member was
  *     requested. A node's report about itself also lists its settings (without keys) and counters
  */
@@ -21,8 +21,7 @@ public record MemberReport(
     }
 
     /**
-     * Packets between a node and a member. If a ping was not answered, the report of the other node
-     * shows whether the ping or the answer was lost.
+     * Timing of the latest packets between the reporting node and one member.
      *
      * @param sinceUnanswered time since the node sent a ping that was not answered, or null
      * @param sinceReceived time since a packet of the member last arrived, or null

@@ -1,8 +1,8 @@
 package io.gossipdiscovery.model;
 
 /**
- * The status of a member. If two reports about the same process have the same incarnation, the
- * later status in this list wins (SWIM §4.2).
+ * The status of a member. If two rumors about a member have the same incarnation (version number),
+ * the status declared later in this enum wins (SWIM §4.2).
  */
 public enum MemberStatus {
     /** The member answers probes, as far as this node knows. */
@@ -14,7 +14,7 @@ public enum MemberStatus {
     /** The member left the cluster gracefully. */
     LEFT;
 
-    /** Returns whether the member still belongs to the cluster. */
+    /** Returns whether the status is {@code ALIVE} or {@code SUSPECT}. */
     public boolean isLive() {
         return this == ALIVE || this == SUSPECT;
     }

@@ -9,7 +9,7 @@ import java.util.List;
  * Health, probe and traffic statistics of a node. Immutable.
  *
  * @param lastReply when another member last replied to a probe, or null
- * @param isolatedSince when this node became isolated, or null if it is not isolated
+ * @param isolatedSince when this node lost contact with all peers, or null if it has contact
  * @param minutes statistics for the last hour, oldest first, ending with the current minute
  * @param rejections hosts whose packets this node rejected in the last ten minutes
  */

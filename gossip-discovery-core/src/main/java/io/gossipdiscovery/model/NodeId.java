@@ -7,15 +7,15 @@ import java.time.Instant;
 /**
  * Identifies one process of a node. Immutable.
  *
- * @param address where other nodes reach it
- * @param generation grows with each start at the same address, so a restarted process replaces the
- *     former one at once
+ * @param address the address at which other nodes reach the process
+ * @param generation a number based on the start time. Of two processes with the same address, the
+ *     one with the higher number replaces the other
  */
 public record NodeId(Address address, long generation) implements Comparable<NodeId> {
-    /** Maximum generation. Packets with a higher one are dropped. */
+    /** Upper bound for {@link #generation}. Packets with a higher value are dropped. */
     public static final long MAX_GENERATION = 1L << 62;
 
-    /** Number of random bits in a generation, for processes that start in the same millisecond. */
+    /** Random bits appended to the start time, so that simultaneous starts get different ids. */
     private static final int RANDOM_BITS = 10;
 
     public NodeId {
@@ -28,7 +28,7 @@ public record NodeId(Address address, long generation) implements Comparable<Nod
     /**
      * Creates the id of a process that starts now.
      *
-     * @param random supplies the low bits of the generation
+     * @param random distinguishes processes that start in the same millisecond
      */
     public static NodeId of(Address address, Instant start, int random) {
         long millis = Math.max(1, start.toEpochMilli());

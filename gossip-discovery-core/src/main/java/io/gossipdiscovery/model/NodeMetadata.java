@@ -30,7 +30,7 @@ public record NodeMetadata(
         instances = List.copyOf(instances);
     }
 
-    /** Returns the first version, without instances. */
+    /** Creates a node's initial metadata, with the given labels and no instances. */
     public static NodeMetadata first(Map<String, String> labels) {
         return new NodeMetadata(1, new TreeMap<>(labels), List.of());
     }

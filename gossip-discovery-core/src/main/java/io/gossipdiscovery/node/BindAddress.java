@@ -17,10 +17,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 
-/**
- * The address where a node listens, and the one that it advertises. Checks both before it opens a
- * port. Each error names the setting to change.
- */
+/** Validates a node's bind address and advertised address, and opens its port. */
 final class BindAddress {
     /** Maximum number of attempts to find a port that is free for both TCP and UDP. */
     private static final int ANY_PORT_ATTEMPTS = 32;
@@ -37,8 +34,8 @@ final class BindAddress {
     /**
      * Reads the address from the configuration.
      *
-     * @throws StartFailedException if other nodes cannot use the address, or if other machines can
-     *     reach it and the node has no key
+     * @throws StartFailedException if the address is invalid, or if it is not a loopback address
+     *     and the required encryption key is missing
      */
     BindAddress(GossipConfig config) {
         bind = config.bind();

@@ -26,11 +26,11 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Dispatches received events, questions and answers to application callbacks, one at a time. If the
- * queue is full, events are dropped and reported as {@link EventsLost}.
+ * Dispatches received messages to application callbacks, one at a time. If the callback queue is
+ * full, events are dropped and reported as {@link EventsLost}.
  */
 final class MessageHandlers implements SwimListener {
-    /** Memory limit for queued messages. Above it, new events and questions are dropped. */
+    /** Memory limit for queued messages. Above it, new events and requests are dropped. */
     static final long MAX_WAITING_BYTES = 16L << 20;
 
     /** Estimated memory overhead of a queued message, excluding its payload. */
@@ -50,7 +50,7 @@ final class MessageHandlers implements SwimListener {
     /**
      * Creates a dispatcher with no subscribers or handlers.
      *
-     * @param callbacks runs one task at a time
+     * @param callbacks runs the application's callbacks, one at a time
      * @param sender sends an answer to the node that asked
      */
     MessageHandlers(Executor callbacks, BiConsumer<NodeId, Message.Answer> sender) {
@@ -58,7 +58,7 @@ final class MessageHandlers implements SwimListener {
         this.sender = sender;
     }
 
-    /** Passes all received objects of a type to a subscriber. */
+    /** Registers a subscriber for {@link UserEvent} or {@link EventsLost} notifications. */
     <T> Subscription subscribe(Class<T> type, Consumer<T> subscriber) {
         Consumer<Object> added =
                 message -> {
@@ -134,7 +134,7 @@ final class MessageHandlers implements SwimListener {
         return openQuestions.size();
     }
 
-    /** Registers a question. The future completes when all members have answered, or on timeout. */
+    /** Tracks an outgoing request. The future completes when all recipients answer or time out. */
     CompletableFuture<Answers> expectAnswers(long sequence, BiConsumer<NodeId, byte[]> onAnswer) {
         CompletableFuture<Answers> result = new CompletableFuture<>();
         openQuestions.put(sequence, new OpenQuestion(onAnswer, new LinkedHashMap<>(), result));
@@ -159,7 +159,7 @@ final class MessageHandlers implements SwimListener {
         }
     }
 
-    /** Cancels the futures of all open questions. */
+    /** Cancels the futures of all requests that are still waiting for answers. */
     void close() {
         openQuestions.values().forEach(question -> question.result.cancel(false));
     }
@@ -187,7 +187,7 @@ final class MessageHandlers implements SwimListener {
         }
     }
 
-    /** A question of this node that waits for answers. */
+    /** A request sent with {@link Messaging#ask} that is still waiting for answers. */
     private record OpenQuestion(
             BiConsumer<NodeId, byte[]> onAnswer,
             Map<NodeId, byte[]> answers,

@@ -26,7 +26,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Sends events and questions to all applications of the cluster, this one included.
+ * Sends events and questions (requests that expect an answer) to members, including this node.
  *
  * <pre>{@code
  * Messaging messaging = node.messaging();
@@ -48,13 +48,13 @@ public final class Messaging {
      */
     static final long BYTES_PER_SECOND = 8L << 20;
 
-    /** Minimum number of peers that the rate limit assumes, even in smaller clusters. */
+    /** The rate limit counts each published event once per peer, but at least this many times. */
     private static final int MIN_MEMBERS = 8;
 
     /** Per-event overhead that the rate limit adds to the payload size. */
     private static final int EVENT_BYTES = 100;
 
-    /** Maximum number of questions awaiting answers. At the limit, {@code ask} throws. */
+    /** Maximum number of requests awaiting answers. At the limit, {@code ask} throws. */
     static final int MAX_OPEN_QUESTIONS = 64;
 
     private static final Duration MAX_TIMEOUT = Duration.ofDays(1);
@@ -86,9 +86,9 @@ public final class Messaging {
     /**
      * Publishes an event to all live members. Returns at once.
      *
-     * <p>Each member gets each event at most once, and the events of one publisher in their order.
-     * If a member may have missed events, it learns that by {@link #onEventsLost}. A process gets
-     * no events that were published before it started.
+     * <p>Delivery is at most once, and in order per publisher. Members that may have missed events
+     * are notified through {@link #onEventsLost}. A process does not receive events published
+     * before it started.
      *
      * @param name the event name that subscribers pass to {@link #subscribe}
      * @param payload at most {@link Limits#PAYLOAD_BYTES}; must not be changed afterwards
@@ -127,15 +127,15 @@ public final class Messaging {
     }
 
     /**
-     * Sends a question to the selected live members. The future completes when all have answered,
-     * or on timeout. {@link Answers#missing} lists the members that did not answer.
+     * Sends a request to the selected live members. The future completes when all have answered, or
+     * on timeout. {@link Answers#missing} lists the members that did not answer.
      *
      * @param payload at most {@link Limits#PAYLOAD_BYTES}; must not be changed afterwards
      * @param members selects members, for example by service, zone or label
      * @param onAnswer receives each answer when it arrives, on the callback thread
      * @throws IllegalArgumentException if the name or the payload is too long
-     * @throws IllegalStateException if too many questions are open, or if this node has left or is
-     *     closed
+     * @throws IllegalStateException if too many requests are pending, or if this node has left or
+     *     is closed
      */
     public CompletableFuture<Answers> ask(
             String name,
@@ -167,10 +167,10 @@ public final class Messaging {
     }
 
     /**
-     * Answers all questions with this name. A later handler replaces an earlier one.
+     * Registers the handler for {@link #ask} requests with this name, replacing any previous one.
      *
-     * @param handler gets the payload of the question, and returns that of the answer: at most
-     *     {@link Limits#PAYLOAD_BYTES}, or null if this member has no answer
+     * @param handler maps the request payload to the response payload: at most {@link
+     *     Limits#PAYLOAD_BYTES}, or null if this member has no answer
      */
     public Subscription answer(String name, Function<byte[], byte @Nullable []> handler) {
         return handlers.answer(name, handler);

@@ -47,16 +47,13 @@ import java.util.function.Consumer;
 /**
  * Wires together the components of a node, and starts and stops them in order. Thread-safe.
  *
- * <p>The first call of {@link #close} closes the node. Other calls wait until it is closed, but
- * return at once on a thread of the node itself.
+ * <p>If {@link #close} is already in progress, a second call waits for it to finish. Calls from the
+ * node's own threads do not wait.
  */
 public final class Node implements ProtocolDriver.Owner {
     private static final Logger log = LoggerFactory.getLogger(Node.class);
 
-    /**
-     * Wall clock for the initial generation and for history timestamps. If the clock was set back
-     * and the generation is too low, {@link Swim} raises it later.
-     */
+    /** Wall clock for the start time in the node's id and for history timestamps. */
     private static final InstantSource CLOCK = Clock.tickMillis(ZoneOffset.UTC);
 
     private static final Duration MAX_GRACE = Duration.ofDays(1);
@@ -177,7 +174,7 @@ public final class Node implements ProtocolDriver.Owner {
         return view;
     }
 
-    /** Returns the executor for watchers that were added without an executor. */
+    /** Returns the single-threaded executor for application callbacks. */
     public Executor callbacks() {
         return threads.callbacks();
     }
@@ -245,7 +242,7 @@ public final class Node implements ProtocolDriver.Owner {
         return joined.isDone() ? joined.copy() : joined.thenRunAsync(() -> {});
     }
 
-    /** Returns whether this node is a member that has not begun to leave. */
+    /** Returns whether this node is running and has not begun to leave the cluster. */
     private boolean isActive() {
         return isRunning() && !isLeaving.get();
     }
@@ -323,9 +320,7 @@ public final class Node implements ProtocolDriver.Owner {
         return lines;
     }
 
-    /**
-     * Passes an event to each listener. If one of them fails, the others and the protocol go on.
-     */
+    /** Passes an event to each listener, even if an earlier listener throws. */
     private void notifyListeners(Consumer<SwimListener> event) {
         for (SwimListener listener : listeners) {
             try {

@@ -20,8 +20,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * What the application sees of the cluster: members, catalog and health, with watchers. The event
- * loop writes it. Any thread reads it.
+ * The members, catalog and health that the application sees. Only the event loop updates this
+ * state; any thread may read it.
  */
 public final class NodeView implements SwimListener {
     private final Executor background;
@@ -93,7 +93,7 @@ public final class NodeView implements SwimListener {
         return watchers.add(snapshot, watcher, executor);
     }
 
-    /** Publishes changes since the last call. Called on the event loop. */
+    /** Copies the protocol's member list, if changed, and notifies watchers. Event loop only. */
     void publish(Swim swim) {
         if (!isChanged || isRejoining) {
             return;

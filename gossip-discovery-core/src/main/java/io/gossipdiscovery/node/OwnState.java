@@ -13,7 +13,7 @@ import java.util.TreeMap;
 
 /** Describes a node: version, settings without keys, health and counters. */
 final class OwnState {
-    /** Name of the built-in question that every node answers with its {@link #settings}. */
+    /** Name of the built-in request that every node answers with its {@link #settings}. */
     static final String QUESTION = "gossip-discovery.settings";
 
     private OwnState() {}
@@ -65,12 +65,12 @@ final class OwnState {
         }
     }
 
-    /** Encodes the node's settings as the answer to {@link #QUESTION}. */
+    /** Encodes the node's settings as UTF-8 text, one {@code name=value} per line. */
     static byte[] answer(Node node) {
         return String.join("\n", settings(node)).getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Compares the answers of all members. */
+    /** Parses the settings that each member sent and finds the differences. */
     static ClusterSettings compare(Answers answers) {
         SortedMap<String, List<String>> lines = new TreeMap<>();
         answers.answers()

@@ -26,7 +26,7 @@ final class PeerSearch {
     /** A node that has no peers this long after its start logs a warning. */
     private static final long WARN_SECONDS = 10;
 
-    /** Maximum number of addresses with a known failure. Further failures are ignored. */
+    /** Maximum number of addresses whose join failure is recorded. Further failures are ignored. */
     private static final int MAX_FAILURES = 256;
 
     private static final Logger log = LoggerFactory.getLogger(Node.class);

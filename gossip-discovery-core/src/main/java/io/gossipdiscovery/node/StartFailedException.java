@@ -12,7 +12,7 @@ public final class StartFailedException extends RuntimeException {
         PORT_TAKEN,
         /** The address is invalid, or does not belong to this machine. */
         BAD_ADDRESS,
-        /** Other machines can reach the address, but unencrypted packets are not allowed. */
+        /** The address is reachable from other machines, but no encryption key is configured. */
         NOT_SECURED
     }
 

@@ -36,7 +36,7 @@ final class Threads {
         seeds = executor("gossip-seeds-" + port);
     }
 
-    /** Returns the executor for watchers that were added without an executor. */
+    /** Returns the single-threaded executor for application callbacks. */
     Executor callbacks() {
         return callbacks;
     }
@@ -62,14 +62,14 @@ final class Threads {
         log(() -> log.warn(message, arguments));
     }
 
-    /** Runs a task that calls {@link #close}, in a new thread that {@code close} does not end. */
+    /** Runs a shutdown task on its own thread, so that {@link #close} does not interrupt it. */
     void runInNewThread(Runnable task) {
         Thread thread = new Thread(task, "gossip-close-" + port);
         thread.setDaemon(true);
         thread.start();
     }
 
-    /** Returns whether the caller runs on one of these threads. */
+    /** Returns whether the current thread belongs to one of this node's executors. */
     boolean isCurrent() {
         return Thread.currentThread() instanceof NodeThread thread && thread.owner == this;
     }

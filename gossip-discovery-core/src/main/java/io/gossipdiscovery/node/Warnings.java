@@ -21,15 +21,13 @@ import java.util.stream.Stream;
 /**
  * Detects and logs problems that an operator must fix: unreachable addresses and too much metadata.
  *
- * <p>Replies go back to where a request came from, so a node with a wrong advertised address still
- * gets replies to its own probes. But probes of other nodes go to the advertised address. Each node
- * is probed about once per probe interval. If none of those probes arrives, the address is wrong or
- * blocked.
+ * <p>If this node gets replies to its probes but is never probed itself, its advertised address is
+ * probably wrong or blocked. Replies still arrive because they go to the probe's source address.
  */
 final class Warnings implements SwimListener {
     /**
-     * Number of probe replies after which a node that has never been probed considers itself
-     * unreachable. The probability of a false alarm is e^-10.
+     * If this node gets this many probe replies without ever being probed itself, it warns that its
+     * advertised address is unreachable.
      */
     private static final int MAX_REPLIES = 10;
 

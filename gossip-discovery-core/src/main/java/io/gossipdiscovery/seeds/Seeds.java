@@ -62,7 +62,7 @@ public final class Seeds implements SeedSource {
                 : parseName(text);
     }
 
-    /** Reads a seed like {@link #parse(String)}, but refuses files. */
+    /** Parses a seed of the form {@code host:port} or {@code srv:name}. */
     static SeedSource parseName(String text) {
         return text.startsWith(SRV)
                 ? new SrvSeed(text.substring(SRV.length()), "dns:")
@@ -118,7 +118,7 @@ public final class Seeds implements SeedSource {
         return sources.stream().allMatch(Source::isLiteral);
     }
 
-    /** Returns whether all known addresses are on this machine. */
+    /** Returns whether all seed addresses resolved so far are loopback addresses. */
     public boolean isLoopback() {
         return addresses().stream().allMatch(Address::isLoopback);
     }

@@ -31,10 +31,7 @@ import java.util.function.Function;
 
 /** Handles a packet in three steps: read it, merge its rumors, answer its message. */
 final class PacketHandler {
-    /**
-     * If a packet has more rumors than this, they are merged but not gossiped, because other nodes
-     * already know them.
-     */
+    /** Rumors from a packet with more than this many are merged but not gossiped further. */
     static final int MAX_GOSSIPED_RUMORS = 80;
 
     private final SwimContext context;
@@ -64,10 +61,8 @@ final class PacketHandler {
     }
 
     /**
-     * Reads a packet. Returns null if it is invalid, or not meant for exactly this process.
-     *
-     * <p>A packet addressed to {@link WireFormat#ANY_GENERATION} is not merged, because it may be a
-     * replay. If it is a ping, the reply tells the sender this node's generation.
+     * Decodes a packet. Returns null if it is invalid or not addressed to this node's exact id. A
+     * ping sent to this address without that id still gets a reply, so the sender learns the id.
      */
     @Nullable Packet read(TransportKind transport, Address from, ByteBuffer bytes) {
         Packet packet;
@@ -150,7 +145,7 @@ final class PacketHandler {
         }
     }
 
-    /** Answers pings and pulls, and passes the message to each part of the protocol. */
+    /** Replies to the packet's message if needed, and passes it to each protocol component. */
     void answer(Packet packet) {
         recordArrival(packet);
         Message message = packet.message();
@@ -194,9 +189,8 @@ final class PacketHandler {
     }
 
     /**
-     * Tells a peer that it is considered SUSPECT or DEAD, so that the peer can refute the rumor.
-     * Also reports an ended process with the peer's address and a higher generation. The peer then
-     * raises its own generation.
+     * Tells a peer that the member at its address is listed as SUSPECT, DEAD or LEFT. The peer can
+     * then refute the rumor, or take a new id if the entry describes another process.
      */
     private void sendStatusIfSuspect(NodeId node) {
         MemberState member = members.get(node.address());

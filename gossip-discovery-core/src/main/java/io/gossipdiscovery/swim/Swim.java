@@ -43,7 +43,7 @@ public final class Swim {
     /** If a timer is late by more than this, the process was paused. */
     static final long PAUSE_THRESHOLD_NANOS = 250_000_000L;
 
-    /** Maximum time to rejoin after a long pause. Until then, applications see the old members. */
+    /** Maximum time to rejoin after a process pause. Applications keep old members meanwhile. */
     private static final long MAX_REJOIN_NANOS = 60_000_000_000L;
 
     private final SwimContext context;
@@ -56,12 +56,12 @@ public final class Swim {
     private final PacketHandler packetHandler;
     private final PacketSender sender;
 
-    /** True after a long pause, until this node knows the same live members as another node. */
+    /** True after a long process pause, until the member list matches a peer's or time is up. */
     private boolean isRejoining;
 
     private long rejoinNanos;
 
-    /** Ends a rejoin that found no other node. */
+    /** Limits how long rejoining the cluster may take after a long process pause. */
     private final Timer rejoinTimer = new Timer();
 
     /** True while the node drops packets that waited in the socket during a long pause. */
@@ -70,7 +70,7 @@ public final class Swim {
     /**
      * Creates a node that does nothing before {@link #start}.
      *
-     * @param self the generation must be higher than that of any earlier process at the address
+     * @param self this node's id; its generation must exceed that of earlier runs at this address
      * @param random the only source of randomness
      */
     public Swim(
@@ -165,7 +165,7 @@ public final class Swim {
         }
     }
 
-    /** Call this when another node accepted a TCP connection, so its machine works. */
+    /** Call this when another node accepted a TCP connection, which shows its host is up. */
     public void tcpAccepted(long nowNanos, Address to) {
         setTime(nowNanos);
         failureDetector.tcpAccepted(to);
@@ -261,8 +261,8 @@ public final class Swim {
     }
 
     /**
-     * Leaves the cluster. Calls {@link SwimListener#leaveCompleted} when the leave message was sent
-     * often enough. From now on, the node only answers others.
+     * Starts leaving the cluster. Calls {@link SwimListener#leaveCompleted} once all copies of the
+     * leave message are sent. The node stops probing and syncing, but still answers requests.
      */
     public void leave(long nowNanos) {
         setTime(nowNanos);
@@ -291,14 +291,12 @@ public final class Swim {
         return membership.members().viewHash();
     }
 
-    /** Lifeguard's local health score. 0 is healthy, higher is worse. */
+    /** How unreliable this node considers itself: 0 is healthy, higher is worse. */
     public int localHealth() {
         return failureDetector.localHealth();
     }
 
-    /**
-     * Whether this node seems to be cut off. If so, it declares nobody dead for missing replies.
-     */
+    /** Whether this node seems cut off. If so, missing replies do not make members DEAD. */
     public boolean isIsolated() {
         return failureDetector.isIsolated();
     }

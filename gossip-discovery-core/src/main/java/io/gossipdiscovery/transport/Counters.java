@@ -17,10 +17,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLongArray;
 
-/**
- * Counts packets and protocol events of a node. Only the event loop writes, so it needs no atomic
- * operations. Any thread reads.
- */
+/** Counts packets and protocol events. Only the event loop may write; any thread may read. */
 public final class Counters implements SwimListener {
     /** The general counters. Rejected packets are counted separately, per {@link Rejection}. */
     public enum Count {
@@ -28,7 +25,7 @@ public final class Counters implements SwimListener {
         UDP_SENT,
         /** UDP packets dropped because they were too large or the send queue was full. */
         UDP_DROPPED,
-        /** Not sent: the operating system reported an error. */
+        /** UDP packets not sent because the operating system reported an error. */
         UDP_FAILED,
         UDP_BYTES_RECEIVED,
         UDP_BYTES_SENT,
@@ -40,13 +37,13 @@ public final class Counters implements SwimListener {
         TCP_FAILED,
         TCP_BYTES_RECEIVED,
         TCP_BYTES_SENT,
-        /** Probes of other nodes that arrived here. */
+        /** Probes that this node received from other nodes. */
         PROBES_RECEIVED,
         PROBES_ANSWERED,
         PROBES_FAILED,
         SUSPICIONS_RAISED,
         SUSPICIONS_REFUTED,
-        /** Suspicions about this node that it refuted. */
+        /** Number of times this node refuted a rumor that it had failed. */
         REFUTATIONS,
         /** Members that this node declared dead. */
         DEATHS_DECLARED,

@@ -126,7 +126,7 @@ public final class EventLoopThread implements Executor, AutoCloseable {
         return sockets;
     }
 
-    /** Returns the last handler of each pipeline. */
+    /** Returns the shared Netty handler that tracks open channels and logs socket errors. */
     LastHandler lastHandler() {
         return lastHandler;
     }

@@ -18,9 +18,9 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * An accepted TCP connection. Reads one packet and closes. Only a lifeline stays open, so that the
- * peer notices when this process ends. The buffer grows with the bytes received, regardless of the
- * length in the header.
+ * An accepted TCP connection that reads one packet. It then closes, unless the peer opened it to
+ * detect a crash of this process. The buffer grows only as data arrives, so a forged length header
+ * cannot waste memory.
  */
 final class InboundConnection extends SimpleChannelInboundHandler<ByteBuf> {
     private static final int INITIAL_BYTES = 512;
@@ -33,7 +33,7 @@ final class InboundConnection extends SimpleChannelInboundHandler<ByteBuf> {
     private @Nullable ByteBuf frame;
     private @Nullable Future<?> timer;
 
-    /** Whether the packet is complete, or the connection was rejected. */
+    /** True once the whole packet has been read or the connection has been rejected. */
     private boolean isDone;
 
     InboundConnection(TcpTransport transport, Channel channel, Address from, Duration timeout) {
@@ -133,7 +133,7 @@ final class InboundConnection extends SimpleChannelInboundHandler<ByteBuf> {
         channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
     }
 
-    /** Closes the connection, even if the other side has not read the whole answer. */
+    /** Closes the connection when the peer takes too long to send its packet or read the reply. */
     private void timedOut() {
         reject(Rejection.TRUNCATED);
         channel.close();

@@ -88,8 +88,8 @@ final class OutboundConnections {
     }
 
     /**
-     * Opens a lifeline and sends a packet over it. Tells the listener if the lifeline cannot be
-     * opened or breaks, but not if this node closes it.
+     * Opens a long-lived connection to detect a crash of the peer, and sends one packet over it.
+     * Notifies the listener if the connection fails, but not if this node closes it.
      */
     void openLifeline(Address to, ByteBuffer packet) {
         closeLifeline(to);

@@ -22,17 +22,16 @@ import java.util.function.LongConsumer;
  * Drives the protocol on the event loop: passes packets, commands and the time to {@link Swim}, and
  * wakes it at its next deadline.
  *
- * <p>If a wake-up is late, this process was paused or had no CPU. The driver then handles all
- * waiting packets before the deadlines. Otherwise it would suspect nodes whose replies have
- * arrived, but are not read yet (Lifeguard, "slow message processing").
+ * <p>After a process pause, the driver reads queued packets before it runs overdue timers.
+ * Otherwise, probes would time out although their replies are waiting in the socket buffer.
  */
 public final class ProtocolDriver implements TransportListener {
-    /** Receives events of the driver, on the event loop. */
+    /** Callbacks from the driver to the node that owns it. Called on the event loop. */
     public interface Owner {
-        /** Called after all input of one event loop iteration (a turn) has been handled. */
+        /** Called after all input of one event loop iteration has been handled. */
         void turnEnded();
 
-        /** The protocol or {@link #turnEnded} threw an exception. */
+        /** Called when the protocol or the {@link #turnEnded} callback throws an exception. */
         void failed(Throwable e);
 
         /** A TCP connection that this node opened was accepted or refused. */
@@ -42,16 +41,16 @@ public final class ProtocolDriver implements TransportListener {
         List<String> historyOf(Address member);
     }
 
-    /** If a wake-up is at least this late, the process was paused or had no CPU. */
+    /** Timer delay at which the driver assumes a process pause and reads queued packets first. */
     private static final long LATE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     /**
-     * Number of consecutive event loop iterations without a packet before late timers run. One is
-     * too few: accepting and reading a TCP connection takes two.
+     * Overdue timers run after this many consecutive event loop iterations without a packet. This
+     * leaves time for a waiting TCP packet, which takes two iterations to accept and read.
      */
     private static final int EMPTY_TURNS = 3;
 
-    /** Maximum event loop iterations to defer timers. Enough to read a full socket buffer. */
+    /** Maximum event loop iterations spent reading queued packets before overdue timers run. */
     private static final int MAX_READING_TURNS = 128;
 
     /** Minimum wake-up delay after an exception, so repeated failures cannot cause a busy loop. */
@@ -71,7 +70,6 @@ public final class ProtocolDriver implements TransportListener {
     private int readingTurns;
     private int emptyTurns;
 
-    /** Creates a driver, which does nothing before {@link #start}. */
     public ProtocolDriver(
             EventLoopThread eventLoop,
             Transport transport,
@@ -167,8 +165,8 @@ public final class ProtocolDriver implements TransportListener {
     }
 
     /**
-     * Publishes changes to the application, then flushes replies. The order matters: peers treat a
-     * reply as confirmation that the application sees the changes.
+     * Makes member changes visible to the application, then sends the queued UDP replies. In this
+     * order, a peer gets an acknowledgement only after the application can see the peer's update.
      */
     private void endTurn() {
         isTurnOpen = false;

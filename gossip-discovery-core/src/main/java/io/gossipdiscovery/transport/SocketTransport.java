@@ -33,13 +33,10 @@ public final class SocketTransport implements Transport {
     /** Receive buffer size. Exceeds {@link #MAX_UDP_BYTES} so oversized packets can be detected. */
     private static final int BUFFER_BYTES = 2048;
 
-    /**
-     * Maximum number of packets read in one turn of the event loop. Replies and TCP connections
-     * wait for the end of the turn.
-     */
+    /** Maximum UDP packets read per event loop iteration, so a flood cannot starve other I/O. */
     private static final int MAX_READS = 32;
 
-    /** Size of the buffers in the kernel, so that a short pause loses no packets. */
+    /** Size of the kernel's UDP buffers, which hold incoming packets during a short JVM pause. */
     private static final int SOCKET_BUFFER_BYTES = 1 << 20;
 
     /**
@@ -49,7 +46,7 @@ public final class SocketTransport implements Transport {
     private static final WriteBufferWaterMark WAITING_BYTES =
             new WriteBufferWaterMark(256 * 1024, 512 * 1024);
 
-    /** Replaces a sender's port of 0, which {@link Address} does not allow. */
+    /** Placeholder for reporting a packet with source port 0, which {@link Address} rejects. */
     private static final int DISCARD_PORT = 9;
 
     private final Channel udp;

@@ -8,12 +8,11 @@ import java.time.Duration;
  *
  * @param frameTimeout maximum time to send or receive a packet. Default 5 s
  * @param connectTimeout maximum time to connect. Default 2 s
- * @param inbound maximum number of connections from others. Multiplied by the maximum size of a
- *     packet, this limits the memory. Default 256
+ * @param inbound maximum number of inbound connections, each buffering one packet. Default 256
  * @param inboundPerHost maximum number of connections from one IP address. Default 64
  * @param outbound maximum number of connections to others. Default 256
- * @param lifelines maximum number of idle connections from others. Usually there are three. Default
- *     64
+ * @param lifelines maximum number of idle connections that peers keep open to detect a crash of
+ *     this node. Default 64
  */
 public record TcpLimits(
         Duration frameTimeout,

@@ -23,26 +23,22 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * TCP, one packet for each connection. Replies come over a new connection, except those to
- * read-only clients. Used on the event loop, except for {@link #bind} and {@link #close}.
+ * Accepts TCP connections, each carrying one packet. Only read-only clients get a reply on the same
+ * connection. Used on the event loop, except for {@link #bind} and {@link #close}.
  *
- * <p>A connection starts with a preamble of four bytes, then the length of the packet, then the
- * packet.
+ * <p>Frame format: a 4-byte magic number (the preamble), a 4-byte length, then the packet.
  */
 final class TcpTransport {
-    /** The first four bytes of a connection that closes after one packet: {@code GDS1}. */
+    /** Magic number {@code GDS1}: the connection closes after one packet. */
     static final int PREAMBLE = 0x47445331;
 
-    /** The first four bytes of a lifeline: {@code GDL1}. See {@link OutboundConnections}. */
+    /** Magic number {@code GDL1}: the connection stays open so its opener can detect a crash. */
     static final int LIFELINE_PREAMBLE = 0x47444c31;
 
-    /**
-     * The first four bytes from a read-only client: {@code GDV1}. It gets its answer on the same
-     * connection.
-     */
+    /** Magic number {@code GDV1}: a read-only client expects a reply on this connection. */
     static final int READER_PREAMBLE = 0x47445631;
 
-    /** Size of the preamble and the length. */
+    /** Size of the TCP frame header: a 4-byte magic number and a 4-byte packet length. */
     static final int HEADER_BYTES = 8;
 
     /** Maximum size of a packet, encrypted or not. */
@@ -160,7 +156,7 @@ final class TcpTransport {
         inbound.remove(connection);
     }
 
-    /** Keeps a lifeline from another node open. Returns false if there are too many. */
+    /** Admits an idle connection that a peer uses to detect crashes. Returns false at the limit. */
     boolean acquireLifeline(Channel channel) {
         if (inboundLifelines >= limits.lifelines()) {
             return false;

@@ -16,7 +16,7 @@ public interface Transport extends Outbox {
     /** Sends the UDP packets that {@link #sendUdp} collected since the last call. */
     void flush();
 
-    /** Sends all waiting UDP packets, then runs a task, even if some could not be sent. */
+    /** Flushes the queued UDP packets, and runs the task once each has been sent or has failed. */
     void whenSent(Runnable task);
 
     /**

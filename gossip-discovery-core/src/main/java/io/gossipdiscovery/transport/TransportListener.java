@@ -22,10 +22,10 @@ public interface TransportListener {
     /** A TCP connection was refused: nothing listens there. */
     void tcpRefused(Address to);
 
-    /** A lifeline (an idle TCP connection that this node opened) broke or could not be opened. */
+    /** The idle TCP connection that monitors a peer for crashes broke or could not be opened. */
     void lifelineBroken(Address to);
 
-    /** A read-only client asks what this node knows. Returns the answer. */
+    /** Handles a read-only client's request for cluster state. Returns the response packets. */
     List<ByteBuffer> viewRequested(Address from, ByteBuffer request);
 
     /** A packet was dropped before the protocol saw it. */

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * All answers to a question. Members that have no handler for it are in neither collection.
+ * The responses to a {@code Messaging.ask} request. Members without a handler are not listed.
  *
  * @param answers payload of each member's answer, in the order in which they arrived. Must not be
  *     changed

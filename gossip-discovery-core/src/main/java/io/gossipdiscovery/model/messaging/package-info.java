@@ -1,4 +1,4 @@
-/** What applications send each other: events, questions and answers. */
+/** Data types for publish/subscribe and request/response messaging between applications. */
 @NullMarked
 package io.gossipdiscovery.model.messaging;
 

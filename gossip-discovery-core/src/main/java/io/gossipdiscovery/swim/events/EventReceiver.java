@@ -25,10 +25,7 @@ final class EventReceiver {
     /** Maximum number of publishers that this node remembers, including those that have ended. */
     static final int MAX_PUBLISHERS = MemberList.CAPACITY;
 
-    /**
-     * After a publisher dies, leaves or restarts, this node waits at least this long. Then it
-     * announces the number of the publisher's last event.
-     */
+    /** Minimum delay before announcing the last event number of a publisher that stopped. */
     private static final long MIN_DELAY_NANOS = 1_000_000_000L;
 
     private static final long MAX_DELAY_NANOS = 3_000_000_000L;
@@ -110,7 +107,7 @@ final class EventReceiver {
         skipTo(ended.latest() + 1, ended.publisher(), feed);
     }
 
-    /** Advances the feed to {@code number} and reports the skipped events as lost. */
+    /** Skips a publisher's events before {@code number} and reports them as lost. */
     private void skipTo(long number, NodeId from, Feed feed) {
         if (feed.next < number) {
             EventsLost lost = new EventsLost(from, feed.next, number - 1);

@@ -24,12 +24,12 @@ import java.util.concurrent.TimeUnit;
  * until the member has confirmed them all. If all members have all events, nothing is sent.
  */
 final class Publisher {
-    /** Maximum number of packets per round, so that they fit into the socket's buffer. */
+    /** Maximum number of packets sent in one burst, to avoid overflowing the socket buffer. */
     private static final int PACKETS_PER_ROUND = 64;
 
     private static final long ROUND_NANOS = 1_000_000;
 
-    /** Timeout for a confirmation. Doubles with each poll that confirms no new event. */
+    /** Time a member has to confirm events. Doubles with each retry that makes no progress. */
     private static final long CONFIRM_NANOS = 100_000_000;
 
     private static final int MAX_BACKOFF = 4;
@@ -162,7 +162,7 @@ final class Publisher {
         }
     }
 
-    /** Polls a member for a confirmation. Its reply triggers a resend of missing events. */
+    /** Asks a member which events it has received, so that missing ones can be resent. */
     private void poll(NodeId to, Receiver receiver) {
         receiver.polls++;
         receiver.isPolled = true;
@@ -209,10 +209,10 @@ final class Publisher {
     private final class Receiver {
         private final long addedNanos = context.timers().elapsedNanos();
 
-        /** Number of the first event for this member, or 0 if this node does not know it yet. */
+        /** Number of the first event to deliver to this member, or 0 if not determined yet. */
         private long start = events.latest() == 0 ? 1 : 0;
 
-        /** The member has confirmed all events before this one. */
+        /** Number of the first event that the member has not confirmed. */
         private long next = start;
 
         /** Number of the last event that was sent. */
@@ -220,7 +220,7 @@ final class Publisher {
 
         private boolean isPolled;
 
-        /** Number of polls since the member last confirmed an event. */
+        /** Number of confirmation requests sent since the member last confirmed an event. */
         private int polls;
 
         /** When to poll the member if no confirmation has arrived. */

@@ -23,7 +23,7 @@ import java.util.Set;
 
 /** Asks members questions until they answer, and answers the questions of others. */
 public final class Questions {
-    /** Maximum number of packets per round, so that they fit into the socket's buffer. */
+    /** Maximum number of packets sent in one burst, to avoid overflowing the socket buffer. */
     private static final int PACKETS_PER_ROUND = 64;
 
     private static final long ROUND_NANOS = 1_000_000;
@@ -118,7 +118,7 @@ public final class Questions {
         }
     }
 
-    /** Sends the answer of this application. */
+    /** Sends the local application's answer to the node that asked the question. */
     public void answer(NodeId asker, Message.Answer answer) {
         if (asker.equals(members.self().id())) {
             handleAnswer(asker, answer);
@@ -135,7 +135,7 @@ public final class Questions {
         sender.sendAlone(isTcp || isLarge ? TransportKind.TCP : TransportKind.UDP, to, message);
     }
 
-    /** A question of this node. */
+    /** A question that this node has sent, and the members that have yet to answer. */
     private static final class Asked {
         private final Message.Question question;
         private final Set<NodeId> missing;

@@ -27,14 +27,14 @@ public final class FailureDetector {
     static final int VERIFIERS = 10;
 
     /**
-     * Number of probes per interval while this node is isolated or may have fake members. More
-     * probes find a reachable member, or remove the fake ones, sooner.
+     * Number of probes per interval while this node seems cut off or may list members that do not
+     * exist. More probes find a reachable member, or remove the nonexistent ones, sooner.
      */
     private static final int SEARCH_PROBES = 8;
 
     /**
-     * Extra probes per interval while there may be fake members. They go to members that have
-     * answered before, so that real failures are still detected in time.
+     * Extra probes per interval while the member list may contain nodes that do not exist. These
+     * probes go to members that have answered before, so real failures are still detected in time.
      */
     private static final int PROVEN_PROBES = 3;
 
@@ -116,7 +116,7 @@ public final class FailureDetector {
         }
     }
 
-    /** Starts the timer of a new suspicion, or shortens it after a confirmation. */
+    /** Schedules the timeout of a new suspicion, or reschedules it after a further report. */
     private void suspicionChanged(MemberState suspect, Suspicion suspicion, Rumor.Suspect report) {
         boolean isOurs = report.reporter().equals(members.self().id());
         if (isOurs && suspicion.reporterCount() == 1) {
@@ -141,10 +141,7 @@ public final class FailureDetector {
         }
     }
 
-    /**
-     * Sends a suspicion again if it is neither confirmed nor refuted. Perhaps no member has
-     * received it.
-     */
+    /** Resends a suspicion that nobody has confirmed or refuted, in case it was lost. */
     private void repeat(MemberState suspect, Suspicion suspicion) {
         if (suspect.suspicion() == suspicion && suspicion.reporterCount() == 1 && !isIsolated()) {
             members.sample(REPEAT_RECEIVERS, member -> member.status() == MemberStatus.ALIVE)
@@ -182,8 +179,8 @@ public final class FailureDetector {
     }
 
     /**
-     * Whether this node probes a suspect whose timeout has expired. The timeout expires on all
-     * nodes at once, so in a large cluster most of them wait for the result of the others.
+     * Decides whether this node probes a suspect whose timeout has expired. In a large cluster,
+     * only a random subset of nodes does, so that the suspect is not flooded with probes.
      */
     private boolean isChosenToProbe() {
         return members.clusterSize() <= FINAL_PROBERS
@@ -241,19 +238,17 @@ public final class FailureDetector {
         }
     }
 
-    /** Worsens the local health, because this process was paused. */
+    /** Records a pause of this process, which lengthens probe timeouts for a while. */
     public void wasPaused() {
         localHealth.worsen();
     }
 
-    /** Lifeguard's local health score. 0 is healthy, higher is worse. */
+    /** How unreliable this node considers itself: 0 is healthy, higher is worse. */
     public int localHealth() {
         return localHealth.score();
     }
 
-    /**
-     * Whether this node seems to be cut off. If so, it declares nobody dead for missing replies.
-     */
+    /** Whether this node seems cut off. If so, missing replies do not make members DEAD. */
     public boolean isIsolated() {
         return isolation.isIsolated();
     }

@@ -13,8 +13,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Pings members on request of other nodes and passes the replies on. If the target does not reply
- * in time, a nack tells the requester that at least this node works (Lifeguard IV-A).
+ * Pings members on behalf of other nodes and forwards the replies. If the target does not reply in
+ * time, sends a nack, which shows the requester that its own network works (Lifeguard IV-A).
  */
 final class IndirectProbes {
     /** Maximum number of requests at a time. Further ones are rejected. */

@@ -18,14 +18,15 @@ import java.util.Set;
  * may really be dead.
  */
 final class Isolation {
-    /** Number of failed probes in a row that make a node isolated. */
+    /** Number of consecutive failed probes after which this node assumes it is cut off. */
     private static final int FAILED_PROBES = 3;
 
-    /** Minimum cluster size for isolation. In a smaller one, all peers may really be dead. */
+    /** In clusters smaller than this, a node never assumes that it is cut off. */
     private static final int MIN_CLUSTER_SIZE = 4;
 
     /**
-     * Isolation ends once more members than this have answered, or over half of all ALIVE members.
+     * This node stops assuming it is cut off once more members than this, or over half of all ALIVE
+     * members, have replied.
      */
     private static final int MAX_ANSWERS = 2;
 
@@ -48,9 +49,8 @@ final class Isolation {
     }
 
     /**
-     * Whether this node is isolated or nearly so. Nearly means that one more failed probe would
-     * start an isolation, or that several failed and no member has replied since {@code
-     * sinceNanos}.
+     * Whether this node may be cut off from the cluster. Also true one failed probe before that is
+     * assumed, or if several probes failed and none succeeded since {@code sinceNanos}.
      */
     boolean mayBeIsolated(long sinceNanos) {
         boolean isSilent = failedProbes + doubtfulProbes > 1 && !hasAnswerSince(sinceNanos);
@@ -63,7 +63,7 @@ final class Isolation {
         return answeredNanos >= nanos;
     }
 
-    /** Records a failed probe of a possibly fake member. Such failures never start an isolation. */
+    /** Records a failed probe of a member that may not exist, so the network may be fine. */
     void doubtfulProbeFailed() {
         doubtfulProbes++;
     }

@@ -17,24 +17,23 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Keeps idle TCP connections (lifelines) to the next members on a ring, like FD_SOCK of JGroups.
- * When a process ends, its kernel closes its connections, so the nodes that watch it notice within
- * milliseconds.
+ * Detects crashes through idle TCP connections (lifelines), like FD_SOCK in JGroups. Members are
+ * ordered in a ring by address hash, and each connects to its successors. When a process ends, the
+ * kernel closes its connections within milliseconds.
  *
- * <p>A closed connection alone does not prove a failure, but makes this node probe the member at
- * once.
+ * <p>A closed connection does not prove a failure, but triggers an immediate probe.
  */
 final class Lifelines {
-    /** Changes of the cluster are collected for this time before the neighbours are updated. */
+    /** Delay before updating the TCP connections, so that member changes are batched. */
     static final long UPDATE_DELAY_NANOS = 250_000_000L;
 
-    /** Extra update delay per member while the cluster grows and neighbours keep changing. */
+    /** Extra delay per member before updating the TCP connections during a burst of joins. */
     private static final long GROWTH_DELAY_NANOS = 10_000_000L;
 
-    /** If an update has waited this long, new members no longer postpone it. */
+    /** Maximum time for which new joins keep postponing an update of the TCP connections. */
     private static final long MAX_GROWTH_NANOS = 30_000_000_000L;
 
-    /** Time until a broken lifeline is opened again, unless the cluster changes earlier. */
+    /** Delay before reopening a broken connection. A member change may reopen it sooner. */
     static final long REOPEN_DELAY_NANOS = 10_000_000_000L;
 
     private final SwimContext context;
@@ -42,15 +41,15 @@ final class Lifelines {
     private final PacketSender sender;
     private final Prober prober;
 
-    /** Maximum number of lifelines. 0 turns them off. */
+    /** Maximum number of members monitored through idle TCP connections. 0 disables this. */
     private final int count;
 
-    /** The processes to which a lifeline is open. A restarted member gets a new lifeline. */
+    /** The member at the other end of each open connection. The id reveals restarts. */
     private final Map<Address, NodeId> open = new LinkedHashMap<>();
 
     private final Timer update = new Timer();
 
-    /** Time of the first change that waits for {@link #update}. */
+    /** Time of the oldest member change not yet applied to the TCP connections. */
     private long firstChangeNanos;
 
     Lifelines(SwimContext context, MemberList members, PacketSender sender, Prober prober) {
@@ -61,7 +60,7 @@ final class Lifelines {
         this.count = context.config().probe().lifelines();
     }
 
-    /** Updates the lifelines soon after a member joined, left, died or restarted. */
+    /** Schedules updating the TCP connections when a member joins, leaves, dies or restarts. */
     void memberChanged(MemberChange change) {
         if (count == 0 || !change.isArrivalOrDeparture()) {
             return;
@@ -102,7 +101,7 @@ final class Lifelines {
         }
     }
 
-    /** Handles a closed or failed lifeline: probes the member and schedules a reconnect. */
+    /** Handles a closed or failed connection: probes the member and schedules a reconnect. */
     void broken(Address to) {
         NodeId target = open.remove(to);
         if (target != null) {
@@ -114,10 +113,7 @@ final class Lifelines {
         }
     }
 
-    /**
-     * Returns the nearest live members on the ring: those after this node, which it watches, or
-     * those before it, which watch this node.
-     */
+    /** Returns this node's nearest live successors or predecessors in address hash order. */
     private List<MemberState> neighbours(boolean isAfter) {
         long own = members.self().ringPosition();
         Comparator<MemberState> byDistance =

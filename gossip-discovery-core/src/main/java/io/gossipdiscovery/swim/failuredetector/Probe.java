@@ -22,7 +22,7 @@ import java.util.Set;
 final class Probe {
     final MemberState member;
 
-    /** The process that is probed. The member may restart meanwhile. */
+    /** The member's id when the probe began. A restart gives the member a different id. */
     final NodeId target;
 
     final long sequence;
@@ -31,7 +31,7 @@ final class Probe {
     /** Members that were asked to ping the target and have not answered this node. */
     final Set<MemberState> silentHelpers = new LinkedHashSet<>();
 
-    /** Members that got no reply from the target either. */
+    /** Members that pinged the target on this node's behalf and reported no reply. */
     final Set<NodeId> nacks = new LinkedHashSet<>();
 
     int attempts;
@@ -62,7 +62,7 @@ final class Probe {
                 || tcp == TcpAnswer.REFUSED;
     }
 
-    /** Whether at least one helper sent a nack and every ALIVE helper has responded. */
+    /** Whether indirect probes failed too: at least one nack, and none due from ALIVE members. */
     boolean isConfirmed() {
         return !nacks.isEmpty()
                 && silentHelpers.stream().noneMatch(h -> h.status() == MemberStatus.ALIVE);

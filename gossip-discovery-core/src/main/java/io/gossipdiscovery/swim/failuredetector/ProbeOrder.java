@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * Chooses whom to probe next: round robin over a shuffled list, so that each member is probed
- * within two rounds. New members get a random place in the current round (SWIM 4.3).
+ * Chooses the next member to probe by iterating over a list that is reshuffled after each pass. New
+ * members are inserted at a random position in the rest of the current pass (SWIM 4.3).
  */
 final class ProbeOrder {
     /** Maximum length of the probe list. At the limit, the list is rebuilt. */

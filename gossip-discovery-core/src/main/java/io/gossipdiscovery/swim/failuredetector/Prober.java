@@ -33,13 +33,10 @@ final class Prober {
     /** Probe timeout multiplier while many nodes are starting and therefore reply slowly. */
     private static final int GROWTH_FACTOR = 8;
 
-    /**
-     * While rumors spread, the probe timeout multiplier is the cluster size divided by this value,
-     * at most {@link #GROWTH_FACTOR}.
-     */
+    /** After a member change, probes wait one configured timeout per this many members. */
     private static final int MEMBERS_PER_TIMEOUT = 256;
 
-    /** News counts as spreading for this time after the last change of any member. */
+    /** Time after a member change during which large clusters use longer probe timeouts. */
     private static final long NEWS_NANOS = 10_000_000_000L;
 
     /**
@@ -48,10 +45,10 @@ final class Prober {
      */
     private static final int MAX_REFUSALS = 2;
 
-    /** Refusals always count as evidence if at most this fraction of live members refuse. */
+    /** Refused connections count as crash evidence if at most this fraction of peers refuse. */
     private static final double MAX_REFUSED_SHARE = 0.2;
 
-    /** Number of members that must answer probes before widespread refusals count as evidence. */
+    /** If many members refuse TCP, this many must answer probes to rule out a local fault. */
     private static final int NEEDED_ANSWERS = 2;
 
     /** Refused connections and probe replies count as recent for this many probe intervals. */
@@ -95,9 +92,7 @@ final class Prober {
         }
     }
 
-    /**
-     * Probes a member by UDP and TCP at once. A refused connection suggests that its process ended.
-     */
+    /** Probes a member by UDP and TCP at once, so that a refused connection reveals a crash. */
     void probeWithTcp(MemberState member) {
         probe(member);
         Probe probe = byTarget.get(member.id());
@@ -138,11 +133,7 @@ final class Prober {
         return Math.max(factor * config.timeoutNanos(), context.timers().busyNanos());
     }
 
-    /**
-     * Returns how many times longer probes wait because other nodes are probably busy. Each false
-     * suspicion causes gossip on all nodes, so a large cluster must avoid them while it spreads
-     * news.
-     */
+    /** Returns the probe timeout multiplier for peers that are busy with joins or gossip. */
     private int clusterFactor() {
         if (someMembersMayNotExist()) {
             return 1;
@@ -200,8 +191,8 @@ final class Prober {
     }
 
     /**
-     * Whether a failed probe may be the fault of this node. False if the target may not exist and
-     * other members answered during the probe or in the interval before it.
+     * Whether a failed probe may be this node's fault. False if the target has never shown that it
+     * exists, while other members have answered recently.
      */
     private boolean mayBeOwnFault(Probe probe) {
         return probe.targetExists()
@@ -209,15 +200,15 @@ final class Prober {
     }
 
     /**
-     * Whether a member that has never answered recently failed a probe. If so, a faulty node may be
-     * gossiping fake members.
+     * Whether a recent probe failed for a member that has never replied. Such a member may not
+     * exist, because a faulty node can gossip made-up members.
      */
     boolean someMembersMayNotExist() {
         long sinceNanos = context.now() - unprovenFailedNanos;
         return sinceNanos <= 2 * localHealth.stretch(config.intervalNanos());
     }
 
-    /** Ends a probe successfully because the target answered, directly or through a helper. */
+    /** Ends a probe successfully: the target answered, directly or through another member. */
     void handleAck(Packet packet, long sequence) {
         Probe probe = bySequence.get(sequence);
         if (probe == null) {
@@ -238,7 +229,7 @@ final class Prober {
         context.listeners().notify(l -> l.probeEnded(report));
     }
 
-    /** Records that a helper got no reply from the target. */
+    /** Records that a member pinged the target on this node's behalf and got no reply. */
     void handleNack(NodeId helper, long sequence) {
         Probe probe = bySequence.get(sequence);
         if (probe != null && probe.silentHelpers.removeIf(it -> it.id().equals(helper))) {
@@ -323,9 +314,8 @@ final class Prober {
     }
 
     /**
-     * Whether refused connections are evidence. If many members refuse at once, a firewall or this
-     * node's network is the more likely cause. In that case, refusals count only if two members
-     * have answered recently.
+     * Whether refused connections indicate crashes rather than a firewall or local network fault.
+     * True if only a few members refuse, or if at least two have recently answered probes.
      */
     private boolean isRefusalCredible() {
         long sinceNanos = context.now() - RECENT_INTERVALS * config.intervalNanos();

@@ -17,28 +17,28 @@ import io.gossipdiscovery.swim.runtime.Timers.Timer;
 import java.util.List;
 
 /**
- * Spreads new rumors (news) in rounds. Without news, there are no rounds. What happens in a round
- * depends on the mode:
+ * Spreads new rumors at regular intervals, and is idle when there are none. What happens in each
+ * interval (a round) depends on the mode:
  *
  * <ul>
- *   <li>Push sends the news to some random members, until it was sent often enough.
- *   <li>Push-pull also asks one of them for news.
- *   <li>Pull only asks one member for news, until its member list is equal to that of this node.
+ *   <li>Push sends the rumors to random members, a limited number of times each.
+ *   <li>Push-pull also asks one of those members for its rumors.
+ *   <li>Pull asks one random member for rumors, until the member lists match.
  * </ul>
  *
- * <p>Except in pull mode, this node's own news also goes to many members at once.
+ * <p>Except in pull mode, rumors about this node are also sent directly to many members.
  */
 public final class Gossiper {
     /**
-     * Maximum number of members that get this node's own news directly. In larger clusters, half
-     * this number get it directly and gossip it to the rest.
+     * Maximum number of peers to which this node sends its own rumors directly. With more peers, it
+     * sends to half this number, and they gossip the rumor to the rest.
      */
     static final int MAX_DIRECT = 128;
 
-    /** Number of packets in each round of leave messages. */
+    /** Maximum number of leave messages sent in one batch. */
     private static final int LEAVE_PACKETS = 64;
 
-    /** Enough rounds to send the leave message twice to each receiver. */
+    /** Number of batches needed to send the leave message at least twice to each receiver. */
     private static final int LEAVE_ROUNDS = 2 * MAX_DIRECT / LEAVE_PACKETS;
 
     private final SwimContext context;
@@ -48,18 +48,16 @@ public final class Gossiper {
     private final Timer round = new Timer();
     private boolean isLeaving;
 
-    /** Whether the last view hash received differed from this node's hash. */
+    /** Whether the last member list hash received from a peer differed from this node's. */
     private boolean hasDifferentView;
 
     /**
-     * Whether a peer's view hash has ever matched this node's. Until then, the node skips {@link
-     * #announce}, so that nodes starting together do not flood each other.
+     * Whether a peer's member list has ever matched this node's. Until then, this node does not
+     * broadcast rumors, so that nodes starting together do not flood each other.
      */
     private boolean hasJoined;
 
-    /**
-     * Whether this node's own refutation is queued. If so, the next round ignores the byte limit.
-     */
+    /** Whether this node is refuting a suspicion, so its next gossip skips the rate limit. */
     private boolean isUrgent;
 
     public Gossiper(SwimContext context, MemberList members, PacketSender sender) {
@@ -69,7 +67,7 @@ public final class Gossiper {
         this.sender = sender;
     }
 
-    /** Spreads the rumor that caused the change, if it is news. */
+    /** Gossips the rumor that caused a member change, if the change is marked for gossip. */
     public void memberChanged(MemberChange change) {
         if (!change.mustGossip() || change.cause() == null || isLeaving) {
             return;
@@ -101,7 +99,7 @@ public final class Gossiper {
         }
     }
 
-    /** Whether the change is a newly started process or a member's first instances. */
+    /** Whether the change announces a new process or a member's first service instances. */
     private static boolean isArrival(MemberChange change) {
         Member before = change.before();
         return change.cause() instanceof Rumor.Metadata
@@ -121,9 +119,8 @@ public final class Gossiper {
     }
 
     /**
-     * Sends a rumor directly to many members. A rumor sent to all members is not forwarded, so this
-     * node sends it twice in case of packet loss. If the fan-out covers all members, the next
-     * gossip round sends the second copy.
+     * Sends a rumor directly to all members, or to a random subset in a large cluster. Receivers do
+     * not forward a rumor that went to all members, so it is sent twice in case of packet loss.
      */
     private void announce(Rumor news) {
         boolean isComplete = members.live().size() <= MAX_DIRECT;
@@ -144,10 +141,7 @@ public final class Gossiper {
         }
     }
 
-    /**
-     * Compares another node's {@link MemberList#viewHash} with this node's. In pull mode, starts
-     * asking for news if they differ.
-     */
+    /** Records whether a peer's member list differs. If so, pull mode starts asking for rumors. */
     public void compareViews(long viewHash) {
         hasDifferentView = viewHash != members.viewHash();
         hasJoined |= !hasDifferentView;
@@ -165,10 +159,7 @@ public final class Gossiper {
         context.timers().schedule(0, () -> leaveRound(receivers, 0));
     }
 
-    /**
-     * Sends the leave message to the next receivers. Gossip alone may miss a few members, and a
-     * node that has stopped cannot repeat the message.
-     */
+    /** Sends the leave message directly to the next batch of members, as gossip may miss some. */
     private void leaveRound(List<MemberState> receivers, int round) {
         if (round == LEAVE_ROUNDS || receivers.isEmpty()) {
             context.listeners().notify(l -> l.leaveCompleted());

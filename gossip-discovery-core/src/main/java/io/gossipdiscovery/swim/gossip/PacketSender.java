@@ -23,11 +23,11 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * Builds and sends all packets. If the target is not ALIVE for this node, the packet begins with a
- * rumor about that, so that the target can refute it (Lifeguard IV-C). Other rumors fill the rest.
+ * Builds and sends packets, filling spare room with queued rumors. If this node does not consider
+ * the target ALIVE, that rumor comes first, so that the target can refute it (Lifeguard IV-C).
  */
 public final class PacketSender {
-    /** Maximum size of a UDP packet without its content, such as metadata or a list of nodes. */
+    /** Bytes reserved in each UDP packet for headers and fixed-size fields. */
     private static final int MAX_OVERHEAD_BYTES = 200;
 
     private final SwimContext context;
@@ -121,7 +121,7 @@ public final class PacketSender {
         send(TransportKind.UDP, to.address(), udp);
     }
 
-    /** Pings an address with no known live member. The receiver calls {@link #introduce}. */
+    /** Pings whichever node runs at an address, in order to learn its id. */
     public void pingAddress(TransportKind transport, Address to) {
         PacketWriter packet = writer(transport);
         Message ping = new Message.Ping(context.random().nextLong(), members.viewHash());
@@ -130,8 +130,8 @@ public final class PacketSender {
     }
 
     /**
-     * Answers a ping addressed to {@link WireFormat#ANY_GENERATION} with a pull, which carries this
-     * node's id. The reply is small, because the source address may be spoofed.
+     * Answers a ping from a node that knows only this node's address, so that it learns the full
+     * id. The reply is kept small, because the source address may be spoofed.
      */
     public void introduce(Packet request) {
         NodeId to = request.sender();
@@ -226,8 +226,8 @@ public final class PacketSender {
     }
 
     /**
-     * Sends the suspicions that fit into one packet. The view hash does not contain them, so a sync
-     * alone would not spread them.
+     * Sends as many current suspicions as fit into one packet. Suspicions do not affect the member
+     * list hash, so comparing hashes cannot reveal that a peer lacks them.
      *
      * @return the number of bytes sent
      */
@@ -247,9 +247,8 @@ public final class PacketSender {
     }
 
     /**
-     * Adds the target's status if it is not ALIVE, then rumors. A target that is not a live member
-     * gets this node's status instead of rumors: after a partition, each side considers the other
-     * one dead.
+     * Adds the target's status unless it is ALIVE. Then adds queued rumors for a live target. Any
+     * other target gets this node's status instead, because it may consider this node dead.
      */
     private void addRumors(PacketWriter packet, @Nullable MemberState target) {
         boolean isIncluded = addStatusOfTarget(packet, target);

@@ -95,7 +95,7 @@ final class RumorQueue {
     private static final class Entry implements Comparable<Entry> {
         private final Key key;
 
-        /** A suspicion or its refutation: the next rumor soon replaces it. */
+        /** Whether the rumor is a suspicion or a refutation. These are sent fewer times. */
         private final boolean isShortLived;
 
         private final byte[] bytes;

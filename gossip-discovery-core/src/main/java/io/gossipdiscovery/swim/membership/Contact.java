@@ -8,10 +8,10 @@ import io.gossipdiscovery.swim.runtime.Timers;
  * Written by the failure detector and by the code that sends and receives packets.
  */
 public final class Contact {
-    /** Whether the member has answered a probe. If so, large replies to its address are safe. */
+    /** Whether the member has answered a probe, which shows that its address is not spoofed. */
     public boolean hasAnswered;
 
-    /** The member has accepted a TCP connection. If false, refused connections are ignored. */
+    /** Whether TCP to the member is known to work. Only then can a refusal indicate a crash. */
     public boolean hasAcceptedTcp;
 
     /** When the member last answered a probe, or {@link Timers#NEVER}. */
@@ -23,7 +23,7 @@ public final class Contact {
     /** When a probe last failed, or {@link Timers#NEVER} if the member has replied since. */
     public long probeFailedNanos = Timers.NEVER;
 
-    /** When this node last told the member that the member is not considered ALIVE. */
+    /** When this node last sent the member a rumor that it is SUSPECT, DEAD or LEFT. */
     public long correctedNanos = Timers.NEVER;
 
     private final Traffic udp = new Traffic();

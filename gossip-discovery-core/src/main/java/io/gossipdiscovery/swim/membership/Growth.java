@@ -4,21 +4,21 @@ import io.gossipdiscovery.swim.runtime.Timers;
 import io.gossipdiscovery.swim.runtime.TokenBucket;
 
 /**
- * Notices that many nodes start together. Machines and seeds are busy then, so the protocol does
- * less: it syncs new members instead of gossiping them, waits longer for replies, and opens
- * lifelines later. To a new node, any cluster of more than ten members seems to grow at first.
+ * Detects bursts of joins, during which the cluster counts as "growing". The protocol then reduces
+ * load: it does not gossip joins, waits longer for replies, and delays TCP monitoring. A node that
+ * joins a large cluster also sees a burst, because it learns of all members at once.
  */
 final class Growth {
-    /** The cluster counts as growing if more members than this join per second. */
+    /** More joins per second than this count as a burst, so the protocol reduces load. */
     private static final int ARRIVALS_PER_SECOND = 10;
 
-    /** Minimum time that the cluster counts as growing after a burst of joins. */
+    /** Minimum time for which the protocol reduces load after a burst of joins. */
     private static final long MIN_NANOS = 3_000_000_000L;
 
-    /** Added to {@link #MIN_NANOS} per member, because larger clusters need longer to agree. */
+    /** Extra time per member to reduce load after a burst of joins. */
     private static final long NANOS_PER_MEMBER = 10_000_000L;
 
-    /** Maximum time that the cluster counts as growing after a burst of joins. */
+    /** Maximum time for which the protocol reduces load after a burst of joins. */
     private static final long MAX_NANOS = 30_000_000_000L;
 
     private final Timers timers;
@@ -30,7 +30,7 @@ final class Growth {
         this.arrivals = new TokenBucket(timers, ARRIVALS_PER_SECOND, ARRIVALS_PER_SECOND, 0);
     }
 
-    /** Counts a process whose metadata this node has received for the first time. */
+    /** Records a join. Called when this node first receives a member's metadata. */
     void memberArrived(int clusterSize) {
         if (arrivals.waitNanos(1) > 0) {
             endNanos =

@@ -36,8 +36,8 @@ public final class LocalMember {
     static final int URGENT_CHANGE_BURST = 32;
 
     /**
-     * Maximum increase of the generation at a time. The increase is random, so that two processes
-     * with the same generation get different ones.
+     * Upper bound for a random increase of the generation, the number that distinguishes processes
+     * at one address. Randomness keeps two processes from choosing the same number.
      */
     private static final int MAX_GENERATION_STEP = 1 << 16;
 
@@ -47,7 +47,7 @@ public final class LocalMember {
     private final TokenBucket changeLimit;
     private long generationChangedNanos = Timers.NEVER;
 
-    /** The instances to be sent once the limit allows, or null if no change waits. */
+    /** Service instances whose publication the rate limit is delaying, or null if none. */
     private @Nullable List<Instance> pendingInstances;
 
     private final Timer pendingTimer = new Timer();
@@ -156,8 +156,8 @@ public final class LocalMember {
     }
 
     /**
-     * Raises this node's generation above one that another process used at this address. Usually
-     * that process was an earlier run of this application with a clock that was ahead.
+     * Gives this node a new id that supersedes another process seen at the same address. Usually
+     * that process was an earlier run whose clock was ahead, which gave it a higher generation.
      */
     public void takeGenerationAbove(long generation) {
         if (generation > self.id.generation()) {
@@ -176,14 +176,14 @@ public final class LocalMember {
         members.update(self, alive, true, () -> self.incarnation = incarnation);
     }
 
-    /** Whether a higher generation is still available to refute rumors about the given one. */
+    /** Whether a node can still take a new id with a higher generation than the given one. */
     static boolean canBeExceeded(long generation) {
         return generation <= NodeId.MAX_GENERATION - MAX_GENERATION_STEP;
     }
 
     /**
-     * Takes a higher generation at most once per probe interval, so that two processes at one
-     * address do not raise their generations in a tight loop.
+     * Gives this node a new id with a generation higher than {@code above}. Acts at most once per
+     * probe interval, so that two processes at one address do not change ids in a tight loop.
      */
     private void startGeneration(long above) {
         long pauseNanos = context.now() - generationChangedNanos;

@@ -29,7 +29,7 @@ public record MemberChange(
                 || before.status().isLive() != after.status().isLive();
     }
 
-    /** Whether the member raised its incarnation to refute a suspicion. */
+    /** Whether the member's incarnation increased, as it does when it refutes a suspicion. */
     public boolean isRefutation() {
         return before != null
                 && after != null

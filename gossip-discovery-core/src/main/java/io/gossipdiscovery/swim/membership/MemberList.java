@@ -52,7 +52,6 @@ public final class MemberList {
         this.self = new MemberState(self, MemberStatus.ALIVE, 1);
     }
 
-    /** This node. */
     public MemberState self() {
         return self;
     }
@@ -61,7 +60,7 @@ public final class MemberList {
         return byAddress.get(address);
     }
 
-    /** Returns the member if exactly this generation is ALIVE or SUSPECT, otherwise null. */
+    /** Returns the member if its id matches exactly and it is ALIVE or SUSPECT, else null. */
     public @Nullable MemberState getLive(NodeId id) {
         MemberState member = get(id.address());
         return member != null && member.isLive() && member.id().equals(id) ? member : null;
@@ -83,7 +82,7 @@ public final class MemberList {
         return Collections.unmodifiableList(new ArrayList<>(snapshots));
     }
 
-    /** All ALIVE and SUSPECT members except this node, in random order. */
+    /** All ALIVE and SUSPECT members except this node, in no particular order. */
     public List<MemberState> live() {
         return Collections.unmodifiableList(live);
     }

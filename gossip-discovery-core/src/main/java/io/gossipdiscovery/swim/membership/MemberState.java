@@ -35,7 +35,7 @@ public final class MemberState {
     /** Removes a DEAD or LEFT member from the list when it fires. */
     Timers.@Nullable Timer forgetTimer;
 
-    /** Counts recent comebacks and restarts. Null if none, or if {@code flapLimit} is 0. */
+    /** Counts recent returns from DEAD and restarts. Null if none, or if counting is off. */
     @Nullable FlapPenalty flapPenalty;
 
     /** Index in {@link MemberList#live}, or -1 if the member is not in that list. */
@@ -152,7 +152,6 @@ public final class MemberState {
                 : new Rumor.Alive(id, incarnation);
     }
 
-    /** Returns an immutable copy of the member's state. */
     public Member snapshot() {
         if (snapshot == null) {
             boolean isFlapping = flapPenalty != null && flapPenalty.isFlapping();
@@ -185,9 +184,8 @@ public final class MemberState {
     }
 
     /**
-     * Returns this member's contribution to {@link MemberList#viewHash}, or 0 if DEAD or LEFT.
-     * SUSPECT and ALIVE hash equally. Two view hashes can therefore match even if only one node
-     * suspects a member or remembers a dead one.
+     * Returns this member's contribution to the member list hash, or 0 if DEAD or LEFT. The result
+     * is the same for ALIVE and SUSPECT, so a suspicion alone does not trigger a sync.
      */
     public long hash() {
         if (!isLive()) {
@@ -204,7 +202,7 @@ public final class MemberState {
         this.refused = null;
     }
 
-    /** Sets the new id of a restarted member, and clears its metadata and contact. */
+    /** Sets the new id of a restarted member, and clears its metadata and probe history. */
     void restart(NodeId later) {
         id = later;
         dropMetadata();

@@ -17,16 +17,16 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * Merges rumors about members. The rumor with the higher generation, then incarnation, then status
- * wins (SWIM 4.2). Nothing else changes the state of another member. Rumors about this node itself
- * go to {@link LocalMember}.
+ * Merges rumors into the member list (SWIM 4.2). Conflicts are decided by generation (raised on
+ * restart), then incarnation (raised to refute a suspicion), then status. Rumors about this node go
+ * to {@link LocalMember}.
  */
 public final class Membership {
     static final long NANOS_PER_SECOND = 1_000_000_000L;
 
     /**
-     * Seconds for which a dead member is remembered if its generation is irrefutable: so high that
-     * no process can take a higher one. A live process at its address can rejoin afterwards.
+     * Seconds to remember a dead member whose id has so high a generation that no new id can
+     * supersede it. Kept short, because no process at that address can rejoin in the meantime.
      */
     private static final long IRREFUTABLE_SECONDS = 10;
 
@@ -95,9 +95,8 @@ public final class Membership {
     }
 
     /**
-     * Whether to treat a DEAD rumor as a suspicion, because the member has had no time to refute it
-     * and the reporter may be faulty. A rumor that names two nodes whose connections were refused
-     * is proof, and never too early.
+     * Whether to downgrade a DEAD rumor to a suspicion, so that the member has time to refute it.
+     * Never true if two nodes report that the member refused their connections.
      */
     private boolean isTooEarly(Rumor.Dead dead, MemberState member) {
         return member.isLive()
@@ -107,8 +106,8 @@ public final class Membership {
     }
 
     /**
-     * Whether two different nodes report that the member refused their connections. The member
-     * itself cannot be one of them. This node counts only if it really reported a refusal.
+     * Whether the rumor names two different nodes whose connections the member refused. False if it
+     * names the member itself, or names this node although this node reported no refusal.
      */
     private boolean isProven(Rumor.Dead dead, MemberState member) {
         NodeId second = dead.secondReporter();
@@ -171,10 +170,10 @@ public final class Membership {
     }
 
     /**
-     * Returns the member. If it is new or has restarted, adds it as ALIVE with incarnation 0.
-     * Members start at 1, so the first status that the member sends replaces this one.
+     * Returns the member, adding it as ALIVE if it is new or has restarted. That status is a
+     * placeholder (incarnation 0), which any status sent by the member overrides.
      *
-     * @return null if a later generation is known, or if there is no room
+     * @return null if a newer process is known at this address, or if the member list is full
      */
     public @Nullable MemberState findOrAdd(NodeId id) {
         MemberState member = members.get(id.address());
@@ -202,7 +201,7 @@ public final class Membership {
         replace(member, dead, true);
     }
 
-    /** Makes callers avoid a suspect, unless this suspicion has ended. */
+    /** Marks a suspect so that service calls avoid it, unless the suspicion has ended. */
     public void avoid(MemberState suspect, Suspicion suspicion) {
         if (suspect.suspicion == suspicion && !suspicion.isCredible) {
             members.update(suspect, null, false, () -> suspicion.isCredible = true);
@@ -319,8 +318,8 @@ public final class Membership {
     }
 
     /**
-     * Whether to pass a rumor on. Incarnation 0 is only a local placeholder from {@link
-     * #findOrAdd}. An irrefutable rumor could return to nodes that have already forgotten it.
+     * Whether to gossip a rumor. False for the local placeholders that {@link #findOrAdd} creates.
+     * Also false if the member could never refute the rumor, which might then circulate forever.
      */
     private static boolean isWorthGossiping(Rumor.StatusRumor rumor) {
         return rumor.incarnation() > 0 && !isIrrefutable(rumor);

@@ -6,11 +6,11 @@ import io.gossipdiscovery.swim.runtime.SwimContext;
 import io.gossipdiscovery.swim.runtime.Timers.Timer;
 
 /**
- * Limits the memory for the metadata of all members together. Small metadata does not count, so
- * that a few members with far too much of it cannot hide the services of others.
+ * Limits the total memory used by members' metadata. Small metadata is always stored, so that a few
+ * members with huge metadata cannot crowd out the services of the others.
  */
 final class MetadataLimit {
-    /** Metadata that needs at most this much memory always has room. */
+    /** Metadata that needs at most this many heap bytes is exempt from the memory limit. */
     static final int SMALL_BYTES = 4 * 1024;
 
     /** Maximum total memory for metadata above {@link #SMALL_BYTES}. More is not stored. */
@@ -22,13 +22,13 @@ final class MetadataLimit {
     /** Memory for a label or metadata entry, without its text. */
     private static final int ENTRY_BYTES = 150;
 
-    /** Memory for an instance and its place in the catalog, without its text and metadata. */
+    /** Estimated heap bytes per service instance, excluding its strings and metadata. */
     private static final int INSTANCE_BYTES = 750;
 
-    /** Interval between checks whether refused metadata now fits. */
+    /** Interval between checks whether metadata rejected for lack of memory now fits. */
     private static final long RETRY_NANOS = 60_000_000_000L;
 
-    /** Metadata that this node has received but not kept. */
+    /** Version and size of metadata that was discarded because of the memory limit. */
     record Refused(long version, int countedBytes) {}
 
     private final SwimContext context;
@@ -40,7 +40,7 @@ final class MetadataLimit {
         this.members = members;
     }
 
-    /** Estimates the memory that metadata needs. Returns 0 if it is small and does not count. */
+    /** Estimates the heap bytes of metadata. Returns 0 if at most {@link #SMALL_BYTES}. */
     static int countedBytes(NodeMetadata metadata, int encodedBytes) {
         int entries = metadata.labels().size();
         for (Instance instance : metadata.instances()) {
@@ -83,10 +83,7 @@ final class MetadataLimit {
         }
     }
 
-    /**
-     * Remembers that metadata was refused. The member keeps its former metadata, but the version
-     * counts as known. Otherwise, this node would request it again and again.
-     */
+    /** Records that metadata was discarded for lack of memory, so it is not requested again. */
     void refuse(MemberState member, Refused refused) {
         members.update(member, null, false, () -> member.refused = refused);
         retryLater();
@@ -98,7 +95,7 @@ final class MetadataLimit {
         }
     }
 
-    /** Forgets refusals for which there is room now. The next sync brings the metadata again. */
+    /** Marks rejected metadata as missing if it now fits in memory, so a sync fetches it. */
     private void retry() {
         dropMetadataOfDeadMembers();
         long free = freeBytes();

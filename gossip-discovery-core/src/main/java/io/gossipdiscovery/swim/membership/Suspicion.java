@@ -19,12 +19,12 @@ public final class Suspicion {
     /** Number of nodes that must report a refused connection to prove a process has ended. */
     static final int REFUSALS_FOR_PROOF = 2;
 
-    /** Fires when the time to refute is over. Set by the failure detector. */
+    /** Fires when the suspicion times out. Set by the failure detector. */
     public final Timer timer = new Timer();
 
     /**
-     * Whether callers should avoid the suspect. The reporter may be faulty, so this is set only
-     * after a refused connection or after the suspect has had time to refute.
+     * Whether service calls should avoid the suspect. A report can be wrong, so this is set only
+     * after a refused connection, or once the suspicion has lasted for one probe timeout.
      */
     boolean isCredible;
 
@@ -68,7 +68,7 @@ public final class Suspicion {
         minimumNanos = config.minimum().toNanos() * factor;
     }
 
-    /** Adds a report. Returns false if it adds neither a counted reporter nor new evidence. */
+    /** Adds a report. Returns whether it raised {@link #reporterCount} or added evidence. */
     boolean confirm(Rumor.Suspect report) {
         boolean isNewEvidence = addEvidence(report);
         boolean isNewReporter =
@@ -100,7 +100,7 @@ public final class Suspicion {
         return has(refusedReporters, node);
     }
 
-    /** Nodes whose connection was refused, first report first. At most two. */
+    /** The first two nodes, at most, that reported the suspect refusing a TCP connection. */
     List<NodeId> refusedReporters() {
         return refusedReporters;
     }
@@ -120,15 +120,14 @@ public final class Suspicion {
     }
 
     /**
-     * Whether it is too early to believe another node that declares the suspect dead, because a
-     * refutation may still arrive. True for half of the minimum timeout, or until {@link
-     * #deadlineNanos} if the process is frozen.
+     * Whether to distrust a DEAD rumor because the suspect may still refute it. True for the first
+     * half of the minimum timeout, or for the whole timeout if the suspect was reported frozen.
      */
     boolean isTooEarlyForDead(long nowNanos) {
         return nowNanos < (isFrozen ? deadlineNanos() : startNanos + minimumNanos / 2);
     }
 
-    /** When the time to refute is over. */
+    /** Returns the time by which the suspect must refute the suspicion. */
     public long deadlineNanos() {
         long maximumNanos = minimumNanos * config.maximumFactor();
         return startNanos

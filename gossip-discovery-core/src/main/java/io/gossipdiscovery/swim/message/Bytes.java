@@ -32,7 +32,7 @@ import java.util.zip.CRC32C;
  * java.nio.BufferOverflowException} if the buffer is too small.
  */
 final class Bytes {
-    /** Placeholder argument for read mode, where the value is ignored. */
+    /** Dummy argument for reading a node id or address. Its value is ignored. */
     static final NodeId ANY_NODE = new NodeId(Address.v4(1, 1), 1);
 
     private final ByteBuffer buffer;
@@ -172,7 +172,7 @@ final class Bytes {
         return sizePlusOne == 0 ? null : array(payload, (int) sizePlusOne - 1);
     }
 
-    /** Writes or reads a non-null payload. An encoded null is read as {@code value}. */
+    /** Writes or reads a byte array. Returns {@code value} if the input encodes null. */
     byte[] content(byte[] value) {
         return Objects.requireNonNullElse(payload(value), value);
     }
@@ -208,9 +208,9 @@ final class Bytes {
     }
 
     /**
-     * A list, encoded as its size followed by its elements.
+     * Writes or reads a list, encoded as its size followed by its elements.
      *
-     * @param example the argument of {@code element} when reading
+     * @param example dummy value passed to {@code element} when reading
      * @param element writes or reads an element
      */
     <T> List<T> list(List<T> value, T example, UnaryOperator<T> element) {

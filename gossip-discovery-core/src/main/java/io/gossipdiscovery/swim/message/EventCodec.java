@@ -2,7 +2,7 @@ package io.gossipdiscovery.swim.message;
 
 import io.gossipdiscovery.model.Limits;
 
-/** Writes and reads events, and limits the size of messages between applications. */
+/** Writes and reads events, and calculates the size of application messages. */
 public final class EventCodec {
     /** Maximum bytes of an item, excluding name and payload. Covers a node id and two numbers. */
     private static final int MAX_ITEM_BYTES = 1 + WireFormat.MAX_NODE_BYTES + 2 * 9;

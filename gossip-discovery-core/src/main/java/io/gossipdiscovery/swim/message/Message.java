@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * What a packet asks or answers. Rumors travel with every message. Below, {@code s} is the sequence
+ * What a packet asks or answers. Rumors can accompany any message. Below, {@code s} is the sequence
  * number that matches a reply to its request.
  *
  * <pre>
@@ -37,7 +37,7 @@ import java.util.Objects;
  * </pre>
  */
 public sealed interface Message {
-    /** Serializes this message or, in read mode, deserializes a new one of the same type. */
+    /** Writes this message, or reads one of the same type if {@code bytes} is a reader. */
     default Message transfer(Bytes bytes) {
         return this;
     }
@@ -69,9 +69,7 @@ public sealed interface Message {
         }
     }
 
-    /**
-     * Answers a ping, or reports that the pinged member answered. Parameters as in {@link Ping}.
-     */
+    /** Answers a ping, or tells the sender of a {@link PingRequest} that the target replied. */
     record Ack(long sequence, long viewHash, long heldVersion) implements Message {
         /** An ack from a node that holds no metadata of the receiver. */
         public Ack(long sequence, long viewHash) {
@@ -98,7 +96,7 @@ public sealed interface Message {
     /** Carries rumors that the sender sends to all members. Receivers need not pass them on. */
     record Announcement() implements Message {}
 
-    /** Asks for recent rumors. A receiver with the same view hash does not answer. */
+    /** Asks for recent rumors. The receiver replies only if its member list hash differs. */
     record Pull(long viewHash) implements Message {
         @Override
         public Message transfer(Bytes bytes) {
@@ -107,15 +105,13 @@ public sealed interface Message {
     }
 
     /**
-     * Asks for everything the receiver knows about the members in those buckets whose hashes differ
-     * from its own.
+     * Requests the member data on which two nodes differ. Members are grouped into buckets by
+     * address, and the receiver replies for each bucket whose hash differs from its own.
      *
-     * @param salt mixed into the hashes. It changes with each request, so that a hash collision
-     *     cannot hide a difference for long
-     * @param metadataCount number of members whose metadata the sender holds
+     * @param salt random value mixed into the hashes, so that a hash collision does not repeat
+     * @param metadataCount number of live members whose metadata the sender has
      * @param isUdpOnly asks for an answer by UDP, as TCP seems to be blocked
-     * @param bucketHashes one hash of the known live members for each bucket. A member's address
-     *     determines its bucket. The number of buckets is a power of two
+     * @param bucketHashes hash of the live members in each bucket; the size is a power of two
      */
     record SyncRequest(long salt, long metadataCount, boolean isUdpOnly, List<Short> bucketHashes)
             implements Message {
@@ -129,7 +125,7 @@ public sealed interface Message {
             }
         }
 
-        /** Returns the binary logarithm of the number of buckets. */
+        /** Returns log2 of the number of hashes in this request. */
         public int bucketBits() {
             return Integer.numberOfTrailingZeros(bucketHashes.size());
         }
@@ -145,10 +141,10 @@ public sealed interface Message {
     }
 
     /**
-     * Answers a sync request with all that the sender knows about the members in some buckets.
+     * Answers a {@link SyncRequest}. The packet's rumors describe the members that differ.
      *
      * @param salt copied from the request
-     * @param bucketBits binary logarithm of the number of buckets
+     * @param bucketBits log2 of the number of buckets into which members are grouped by address
      * @param buckets the buckets whose members are all in this packet
      */
     record SyncReply(long salt, int bucketBits, BitSet buckets) implements Message {
@@ -181,10 +177,7 @@ public sealed interface Message {
         }
     }
 
-    /**
-     * Reply to a ping that was meant for an earlier process at this address. {@code generation}
-     * identifies that process.
-     */
+    /** Reply to a ping meant for another process at this address, such as one before a restart. */
     record Replaced(long sequence, long generation) implements Message {
         @Override
         public Message transfer(Bytes bytes) {
@@ -196,7 +189,7 @@ public sealed interface Message {
     record ViewRequest() implements Message {}
 
     /**
-     * Part of the answer to a {@link ViewRequest}. The rumors are what the node knows.
+     * One part of the reply to a {@link ViewRequest}. The packet's rumors describe the members.
      *
      * @param part number of this part, from 0, so that the client notices a missing one
      * @param isLast whether this is the last part
@@ -209,9 +202,9 @@ public sealed interface Message {
     }
 
     /**
-     * Asks what a node remembers about its contact with others. Sent by read-only clients.
+     * Asks a node for diagnostics about its traffic with other members. Sent by read-only clients.
      *
-     * @param member the member to report with its history, or null for all without history
+     * @param member the member to report, with its history; null reports all without history
      */
     record ReportRequest(@Nullable Address member) implements Message {
         @Override
@@ -226,7 +219,7 @@ public sealed interface Message {
 
     /** Answers a {@link ReportRequest}. Empty if the member is not known. */
     record Report(List<MemberReport> members) implements Message {
-        /** Maximum number of members. Further ones are left out. */
+        /** Maximum number of members in one report. Further members are omitted. */
         public static final int MAX_MEMBERS = 3_000;
 
         public Report {
@@ -251,7 +244,7 @@ public sealed interface Message {
     }
 
     /**
-     * Events of the sender, in their order. Without items, it only says which events there are.
+     * Carries the sender's events in order. Without items, reports only the available numbers.
      *
      * @param start number of the first event since the receiver's process started, or 0 if the
      *     sender does not know it
@@ -295,18 +288,17 @@ public sealed interface Message {
     }
 
     /**
-     * Another publisher has ended. Members that miss some of its events can no longer get them.
+     * Announces that a publisher died, left or restarted, so members can detect events they missed.
      *
-     * @param latest number of the latest event that the sender knows
-     * @param ageMillis time since the sender received it
+     * @param latest number of the publisher's last event, as far as the sender knows
+     * @param ageMillis time since the sender last received an event from that publisher
      */
     record PublisherEnded(NodeId publisher, long latest, long ageMillis) implements EventItem {}
 
     /**
-     * Confirms all events of the receiver before {@code next}, and asks for the others.
+     * Tells a publisher that all events before {@code next} have arrived, and requests the rest.
      *
-     * @param next number of the first event that the sender does not have, or 0 if it does not know
-     *     any event of the receiver
+     * @param next number of the first missing event, or 0 if the starting number is still unknown
      * @param ageMillis time since the sender's process started
      */
     record EventRequest(long next, long ageMillis) implements Message {

@@ -6,11 +6,11 @@ import io.gossipdiscovery.model.NodeId;
 import java.util.List;
 
 /**
- * A packet that was read: one message, and the rumors that travel with it.
+ * A decoded packet: one message, and the rumors that travel with it.
  *
- * @param from the address it came from; behind NAT this differs from the sender's own address
+ * @param from the source address; behind NAT this differs from the sender's own address
  * @param sender the sender's id as stated in the header
- * @param targetGeneration the generation it is meant for, or {@link WireFormat#ANY_GENERATION}
+ * @param targetGeneration identifies the intended process, or is {@link WireFormat#ANY_GENERATION}
  */
 public record Packet(
         TransportKind transport,

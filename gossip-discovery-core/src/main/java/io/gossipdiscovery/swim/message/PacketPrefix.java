@@ -5,13 +5,13 @@ import io.gossipdiscovery.model.Address;
 import java.nio.ByteBuffer;
 
 /**
- * The first 16 bytes of a packet: magic, version, type, checksum and cluster tag. Encrypted packets
- * contain only the type, because the receiver can restore the rest.
+ * The first 16 bytes of a packet: magic, version, type, checksum and cluster tag. Of these fields,
+ * encrypted packets transmit only the type, because the receiver can reconstruct the others.
  */
 public final class PacketPrefix {
     private static final int BYTES = 16;
 
-    /** Offset of the content to encrypt. The type is stored here, in the last prefix byte. */
+    /** Offset at which decrypted content must be placed. Its first byte is the message type. */
     public static final int CONTENT_AT = BYTES - 1;
 
     private final long clusterTag;

@@ -28,7 +28,7 @@ public final class PacketWriter {
     /**
      * Begins a packet.
      *
-     * @param targetGeneration the receiver's generation, or {@link WireFormat#ANY_GENERATION}
+     * @param targetGeneration taken from the receiver's id, or {@link WireFormat#ANY_GENERATION}
      */
     public void begin(NodeId sender, long targetGeneration, Message message) {
         hasRumors = false;

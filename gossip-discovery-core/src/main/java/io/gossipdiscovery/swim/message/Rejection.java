@@ -31,16 +31,16 @@ public enum Rejection {
     COUNTER_TOO_HIGH,
     /** Larger than the limit of its transport. */
     OVERSIZED,
-    /** Meant for another generation of this node, such as the process before a restart. */
+    /** Addressed to another process at this address, such as the one before a restart. */
     WRONG_GENERATION,
     /** Names this node's address as its sender, for example because a seed is this node itself. */
     OWN_ADDRESS,
-    /** Waited in the socket while this process was paused for so long that it is out of date. */
+    /** Outdated, because it waited in the socket buffer during a long process pause. */
     STALE,
     /** A ping request whose sender or target is not a known member. */
     UNKNOWN_MEMBER,
     /** This node has reached a limit for members, connections or requests. */
     CAPACITY,
-    /** Large metadata of a member, while the metadata of all members uses too much memory. */
+    /** A member's metadata does not fit within the memory limit for all metadata. */
     METADATA_LIMIT
 }

@@ -11,16 +11,15 @@ import org.jspecify.annotations.Nullable;
  * member itself creates its {@link Metadata}; others pass that on unchanged.
  */
 public sealed interface Rumor {
-    /** The member that the rumor is about. */
     NodeId about();
 
-    /** Serializes this rumor or, in read mode, deserializes a new one of the same kind. */
+    /** Writes this rumor, or reads one of the same kind if {@code bytes} is a reader. */
     Rumor transfer(Bytes bytes);
 
     /**
-     * A statement about the health of a member. Rumors compare by generation, then incarnation,
-     * then status in the order of {@link MemberStatus}, and the higher one wins. Loss, duplicates
-     * and reordering can therefore not make nodes disagree forever.
+     * A statement about a member's health. The higher generation (raised on restart) wins, then the
+     * higher incarnation (raised to refute a suspicion), then the later {@link MemberStatus}. The
+     * result therefore does not depend on the order in which rumors arrive.
      */
     sealed interface StatusRumor extends Rumor {
         long incarnation();
@@ -72,7 +71,7 @@ public sealed interface Rumor {
     /** The member did not answer the reporter. */
     record Suspect(NodeId about, long incarnation, NodeId reporter, FailureEvidence evidence)
             implements StatusRumor {
-        /** A suspicion because there was no reply. */
+        /** Creates a rumor that the member is suspect because it did not reply to a probe. */
         public Suspect(NodeId about, long incarnation, NodeId reporter) {
             this(about, incarnation, reporter, FailureEvidence.NO_REPLY);
         }
@@ -107,7 +106,7 @@ public sealed interface Rumor {
             FailureEvidence evidence,
             @Nullable NodeId secondReporter)
             implements StatusRumor {
-        /** Dead because there was no reply. */
+        /** Creates a rumor that the member is dead because it did not reply to probes. */
         public Dead(NodeId about, long incarnation, NodeId reporter, long ageSeconds) {
             this(about, incarnation, reporter, ageSeconds, FailureEvidence.NO_REPLY, null);
         }

@@ -19,7 +19,7 @@ public final class RumorCodec {
      */
     private static final int MAX_SMALL_BYTES = 127;
 
-    /** Maximum size of the kind and the length. */
+    /** Maximum bytes for the kind and length fields that precede a rumor's content. */
     private static final int MAX_PREFIX_BYTES = 4;
 
     /** Prototypes for decoding, indexed by {@code kind - 1}. Their field values are ignored. */

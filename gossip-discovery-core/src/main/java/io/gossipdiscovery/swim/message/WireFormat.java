@@ -23,16 +23,16 @@ public final class WireFormat {
     /** Maximum size of a packet that travels by TCP. */
     public static final int MAX_TCP_BYTES = 256 * 1024;
 
-    /** Target generation of a packet for any process that uses the address now. */
+    /** Addresses a packet to whichever process is running at the destination address. */
     public static final long ANY_GENERATION = 0;
 
     /**
-     * Maximum incarnation and metadata version. A node whose counter was pushed to the maximum by a
-     * forged packet starts a new generation.
+     * Maximum incarnation and metadata version. If a forged packet pushes either counter to this
+     * value, the affected node takes a new id and restarts both counters.
      */
     public static final long MAX_COUNTER = 1L << 62;
 
-    /** A sync request divides the members into 2^6 to 2^9 buckets. */
+    /** A sync request hashes the member list in 2^6 to 2^9 separate groups (buckets). */
     public static final int MIN_BUCKET_BITS = 6;
 
     public static final int MAX_BUCKET_BITS = 9;

@@ -13,15 +13,14 @@ public interface Outbox {
     void sendUdp(Address to, ByteBuffer packet);
 
     /**
-     * Sends a packet over a new TCP connection. The driver then reports {@code Swim.tcpAccepted} or
-     * {@code Swim.tcpRefused}, but nothing after a timeout or another failure.
+     * Sends a packet over a new TCP connection. The implementation later calls {@code
+     * Swim.tcpAccepted} or {@code Swim.tcpRefused}, but neither after a timeout or other failure.
      */
     void sendTcp(Address to, ByteBuffer packet);
 
     /**
-     * Opens a TCP connection that sends the packet and then stays open and idle. There is at most
-     * one for each address. The driver reports {@code Swim.lifelineBroken} when it ends or cannot
-     * be opened, unless this node closed it.
+     * Sends the packet over a TCP connection that then stays open, at most one per address. If the
+     * connection fails or the peer closes it, the transport calls {@code Swim.lifelineBroken}.
      */
     void openLifeline(Address to, ByteBuffer packet);
 

@@ -27,7 +27,7 @@ public interface SwimListener {
      */
     default void memberChanged(@Nullable Member before, @Nullable Member after) {}
 
-    /** This node raised the generation in its id, because another process used its address. */
+    /** This node took a new id, usually because another process had used its address. */
     default void generationChanged(NodeId before, NodeId after) {}
 
     /** One of this node's probes has ended, with or without a reply. */
@@ -54,15 +54,15 @@ public interface SwimListener {
     /** This node refutes a rumor that it is suspect, is dead or has left. */
     default void suspicionRefuted(Rumor.StatusRumor suspicion, long newIncarnation) {}
 
-    /** The Lifeguard health score of this node changed. 0 is healthy, higher is worse. */
+    /** This node's rating of its own health changed: 0 is healthy, higher is worse. */
     default void localHealthChanged(int score) {}
 
     /** This node gets no replies at all and considers itself cut off, or no longer does. */
     default void isolationChanged(boolean isIsolated) {}
 
     /**
-     * This node began or finished joining again. After a long pause of its process, it forgets all
-     * members and joins again. Until it has finished, applications should keep the last catalog.
+     * This node started or finished rejoining the cluster after a long process pause. Its member
+     * list is incomplete meanwhile, so applications should keep using the instances they know.
      */
     default void rejoinChanged(boolean isRejoining) {}
 
@@ -72,10 +72,7 @@ public interface SwimListener {
     /** This node started to compare what it knows about the members with another node. */
     default void syncStarted() {}
 
-    /**
-     * A member sent the hash of its view of the cluster, which this node compares with its own.
-     * During a change, views differ for a moment.
-     */
+    /** This node compared member list hashes with a peer. Brief differences are normal. */
     default void viewsCompared(NodeId member, boolean areEqual) {}
 
     /** The process did not run for a while, for example because of a garbage collection. */
@@ -116,6 +113,6 @@ public interface SwimListener {
     /** All members have answered a question of this node, or the question timed out. */
     default void questionEnded(long sequence, List<NodeId> missing) {}
 
-    /** The leave message was sent often enough. The node can stop. */
+    /** All copies of this node's leave message have been sent. The node can stop. */
     default void leaveCompleted() {}
 }

@@ -6,9 +6,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The current time, and actions to run later. Time starts at 0 with the node and advances only when
- * the driver, the code that runs the protocol, calls {@link #advanceTo}. Timers with equal
- * deadlines fire in the order in which they were set.
+ * The protocol's clock and scheduler. Time starts at 0 and advances only through {@link
+ * #advanceTo}. Timers with equal deadlines fire in the order in which they were set.
  */
 public final class Timers {
     /** The result of {@link #nextDeadlineNanos} if no timer is set. */
@@ -17,7 +16,7 @@ public final class Timers {
     /** A time before all others, for things that have not happened yet. */
     public static final long NEVER = Long.MIN_VALUE / 2;
 
-    /** After a late timer, the machine counts as busy for the delay multiplied by this factor. */
+    /** If a timer fires late by t, the machine is considered overloaded for t times this. */
     private static final int BUSY_FACTOR = 10;
 
     private final TreeMap<Timer, Runnable> timers = new TreeMap<>();
@@ -25,12 +24,12 @@ public final class Timers {
     private long nowNanos;
     private long busyUntilNanos;
 
-    /** The driver's clock minus {@link #now}. Grows with each pause of the process. */
+    /** The caller's monotonic clock minus {@link #now}. Grows with each process pause. */
     private long offsetNanos;
 
     private long startedNanos;
 
-    /** Sets the value of the driver's clock that counts as time 0. */
+    /** Sets the reading of the caller's monotonic clock that counts as time 0. */
     public void start(long clockNanos) {
         offsetNanos = clockNanos;
         startedNanos = clockNanos;
@@ -47,11 +46,10 @@ public final class Timers {
     }
 
     /**
-     * Moves to the time of the driver's clock. Never moves backwards.
+     * Advances the time to a reading of the caller's monotonic clock. Never moves backwards.
      *
      * <p>If the earliest timer is late by more than the threshold, the process was paused. The
-     * pause does not count as time: replies that came meanwhile would otherwise look missing, and
-     * this node would suspect healthy members.
+     * pause is not counted, so that probes do not time out while their replies wait to be read.
      *
      * @return the length of the pause in nanoseconds, or 0 if there was none
      */
@@ -69,9 +67,8 @@ public final class Timers {
     }
 
     /**
-     * Returns how much longer the machine counts as busy, because timers were late. Gossip and
-     * probes wait this long. Otherwise, late replies would cause suspicions, and gossiping those
-     * would add more load.
+     * Returns how much longer this machine is considered overloaded after a timer fired late.
+     * Gossip delays and probe timeouts last at least this long, to avoid false suspicions.
      */
     public long busyNanos() {
         return Math.max(0, busyUntilNanos - nowNanos);
@@ -111,7 +108,7 @@ public final class Timers {
         return true;
     }
 
-    /** The earliest deadline on the driver's clock, or {@link #NO_DEADLINE}. */
+    /** When the next timer is due on the caller's monotonic clock, or {@link #NO_DEADLINE}. */
     public long nextDeadlineNanos() {
         return timers.isEmpty() ? NO_DEADLINE : timers.firstKey().deadlineNanos + offsetNanos;
     }

@@ -10,34 +10,28 @@ import io.gossipdiscovery.swim.runtime.Timers.Timer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when to sync while this node is new, or while many nodes start.
+ * Decides when to sync the member list after this node joins, or while many nodes start.
  *
- * <p>A seed is the first to know each new member, so each round pings a seed. The reply has the
- * hash of its view. This node syncs when that hash has stopped changing. One late sync costs far
- * less than many early ones.
+ * <p>Seeds learn of new members first, so this node periodically pings a seed for the hash of its
+ * member list. While many nodes start, it waits for a stable hash to avoid repeated syncs.
  */
 final class CatchUp {
-    /** Number of rounds in one sync interval, in a small cluster. */
+    /** Number of pings to a seed per sync interval, in a small cluster. */
     private static final int ROUNDS_PER_INTERVAL = 8;
 
-    /** Above this cluster size, rounds become less frequent to keep the seed's load constant. */
+    /** Above this cluster size, each node pings the seed less often to limit the seed's load. */
     private static final int SMALL_CLUSTER = 128;
 
-    /**
-     * Maximum number of rounds after this node has joined, or after the cluster has stopped
-     * growing.
-     */
+    /** Maximum number of pings to a seed after this node joins or a burst of joins ends. */
     private static final int MAX_ROUNDS = 80;
 
-    /** Maximum number of rounds after view hashes match, in case more nodes are starting. */
+    /** Maximum number of further pings to a seed once a peer reports the same member list. */
     private static final int LAST_ROUNDS = 8;
 
-    /**
-     * Maximum number of consecutive hash changes that postpone a sync. Then this node syncs anyway.
-     */
+    /** Maximum times in a row a sync is postponed because the seed's member list changed. */
     private static final int MAX_CHANGES = 5;
 
-    /** Maximum number of doublings of the pause between rounds, one per unanswered round. */
+    /** Each unanswered ping doubles the pause between pings, at most this many times. */
     private static final int MAX_BACKOFF = 3;
 
     private final SwimContext context;
@@ -48,7 +42,7 @@ final class CatchUp {
     private int roundsLeft;
     private int backoff;
 
-    /** The member pinged in the last round, or null once that member has replied. */
+    /** The member that was pinged last, or null once it has replied. */
     private @Nullable NodeId asked;
 
     private long lastHash;
@@ -65,7 +59,7 @@ final class CatchUp {
         return roundsLeft > 0;
     }
 
-    /** Starts the rounds, or extends them. */
+    /** Starts pinging a seed periodically, or resets the number of remaining pings. */
     void start() {
         roundsLeft = MAX_ROUNDS;
         if (!round.isSet()) {
@@ -73,7 +67,7 @@ final class CatchUp {
         }
     }
 
-    /** Records the hash of a member's view. Returns whether to sync with this member now. */
+    /** Records the member list hash that a peer sent. Returns whether to sync with it now. */
     boolean hashReceived(NodeId node, long viewHash) {
         boolean areEqual = viewHash == members.viewHash();
 

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A {@link ViewDigest bucket} in which the sender of a sync request has another view.
+ * A group of members (a hash bucket) on which this node and a sync requester disagree.
  *
  * @param members the members to send
  * @param isWholeBucket true if {@code members} is the entire bucket, false if it contains only the

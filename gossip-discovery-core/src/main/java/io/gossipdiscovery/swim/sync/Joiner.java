@@ -16,20 +16,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Looks for the rest of the cluster, for as long as the node runs. Without peers, it pings the
- * seeds, and a reply starts a sync. With peers, it periodically pings a seed or a dead member,
- * because another part of the cluster may be there. This heals partitions.
+ * Joins the cluster and heals partitions. While this node has no peers, it pings the seeds.
+ * Afterwards, it periodically pings missing seeds and dead members, in case they are reachable.
  */
 public final class Joiner {
-    /** Maximum number of seeds, and of former members, that are tried in one round. */
+    /** Maximum number of seeds, and of former members, pinged in one join attempt. */
     static final int MAX_ADDRESSES_PER_ROUND = 16;
 
-    /**
-     * Number of members that add one interval to the pause between rounds, once peers are known.
-     */
+    /** The pause between searches for lost peers grows by one interval per this many members. */
     private static final int MEMBERS_PER_INTERVAL = 32;
 
-    /** Without peers, every n-th round pings the seeds by TCP, in case UDP is blocked. */
+    /** While this node has no peers, every n-th join attempt uses TCP in case UDP is blocked. */
     private static final int ROUNDS_PER_TCP_ROUND = 3;
 
     private static final int INITIAL_ROUNDS = 10;
@@ -51,13 +48,13 @@ public final class Joiner {
         this.sender = sender;
     }
 
-    /** Starts, or starts again after this node forgot all members. */
+    /** Starts looking for the cluster, at startup or after this node forgot all members. */
     public void start() {
         rounds = 0;
         startRoundIn(0);
     }
 
-    /** Replaces the seeds. If they have changed, the next round starts at once. */
+    /** Replaces the seeds. If they have changed, starts a join attempt immediately. */
     public void setSeeds(List<Address> addresses) {
         List<Address> others =
                 addresses.stream()
@@ -70,7 +67,7 @@ public final class Joiner {
         }
     }
 
-    /** Returns the first seed that is a live member. Nodes with equal seeds choose the same one. */
+    /** Returns the first seed in the seed list that is a live member. */
     Optional<MemberState> firstLiveSeed() {
         return seeds.stream().filter(this::isLive).findFirst().map(members::get);
     }

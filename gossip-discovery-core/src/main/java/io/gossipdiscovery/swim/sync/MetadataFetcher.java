@@ -17,7 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Fetches metadata if a packet contained only its version number, to save space. */
+/** Requests a member's metadata when a packet mentions a version that this node lacks. */
 final class MetadataFetcher {
     /** Maximum number of members in a request by UDP, as the answer has only a few packets. */
     private static final int MAX_OWNERS_BY_UDP = 32;
@@ -41,7 +41,7 @@ final class MetadataFetcher {
         this.sender = sender;
     }
 
-    /** Asks the packet's sender for any announced metadata that this node lacks. */
+    /** Requests missing metadata from the sender of a packet that lists only its version. */
     void fetch(Packet packet, boolean isUdpOnly) {
         List<NodeId> missing = new ArrayList<>();
         for (Rumor rumor : packet.rumors()) {

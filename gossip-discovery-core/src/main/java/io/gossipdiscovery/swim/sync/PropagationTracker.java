@@ -24,13 +24,13 @@ import java.util.Map;
  * seem to lack it, a few at a time, and sends them the metadata again.
  */
 public final class PropagationTracker {
-    /** Maximum number of waits at a time. Further ones end at once. */
+    /** Maximum number of pending {@link #await} calls. Further calls complete immediately. */
     static final int MAX_WAITS = 1024;
 
     /** Pause between rounds of pings that ask members which metadata version they hold. */
     static final long ROUND_NANOS = 20_000_000L;
 
-    /** A round asks an eighth of the members, but at least 16 and at most 64. */
+    /** Each batch pings 1/n of the live members, bounded by MIN_PINGS and MAX_PINGS. */
     private static final int ROUNDS_FOR_ALL = 8;
 
     private static final int MIN_PINGS = 16;
@@ -49,7 +49,7 @@ public final class PropagationTracker {
     private final List<Wait> waits = new ArrayList<>();
     private final Map<NodeId, Holder> holders = new HashMap<>();
 
-    /** The id of this node to which the versions in {@link #holders} belong. */
+    /** This node's id when {@link #holders} was filled. A new id invalidates that map. */
     private @Nullable NodeId owner;
 
     private final Timer round = new Timer();
@@ -84,14 +84,14 @@ public final class PropagationTracker {
         }
     }
 
-    /** Ends all waits and reports the visibility reached so far. Called when this node leaves. */
+    /** Ends all pending {@link #await} calls and reports how many members have the metadata. */
     public void stop() {
         List.copyOf(waits).forEach(this::end);
     }
 
     /**
-     * Records which version of this node's metadata a member holds. If the view hashes match, the
-     * member is assumed to hold the latest version.
+     * Records which version of this node's metadata a member has. If both nodes have the same
+     * member list hash, the member is assumed to have the latest version.
      */
     public void heldVersionReceived(NodeId member, long version, long viewHash) {
         boolean isEqualView = viewHash == members.viewHash();
@@ -206,8 +206,8 @@ public final class PropagationTracker {
         }
 
         /**
-         * The metadata version that members must hold. At most the latest local version, which
-         * drops if an unsent change is undone or this node gets a new id.
+         * Returns the awaited metadata version, capped at this node's latest version. The latest
+         * version can decrease if an unsent change is undone or this node gets a new id.
          */
         private long neededVersion() {
             return Math.min(version, membership.localMember().latestVersion());

@@ -98,7 +98,7 @@ public final class ReaderAnswer {
         return nanos == Timers.NEVER ? null : Duration.ofNanos(context.now() - nanos);
     }
 
-    /** Begins a packet in a buffer of its own, as all packets are sent together. */
+    /** Begins a packet in a new buffer, because the earlier packets are not sent yet. */
     private PacketWriter begin(Message message) {
         PacketWriter packet =
                 new PacketWriter(context.config().cluster(), WireFormat.MAX_TCP_BYTES);

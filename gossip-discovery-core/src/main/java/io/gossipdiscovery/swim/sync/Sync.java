@@ -19,15 +19,15 @@ import io.gossipdiscovery.swim.runtime.Timers.Timer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the views of all nodes equal, as gossip may lose rumors (anti-entropy). A view is what a
- * node knows about the members. Nodes compare a hash of their views with every ping. If the hashes
- * differ for longer than news needs to spread, one node asks the other for exactly what differs.
+ * Repairs differences between member lists that arise when gossip is lost (anti-entropy). Every
+ * ping carries a hash of the sender's member list (its view). If two hashes still differ after
+ * gossip has had time to arrive, the two nodes exchange the differing entries.
  */
 public final class Sync {
-    /** Maximum number of doublings of the pause between syncs, one per sync without effect. */
+    /** Each sync that changes nothing doubles the pause, at most this many times. */
     private static final int MAX_BACKOFF = 5;
 
-    /** Number of intervals without a matching view before this node syncs despite new rumors. */
+    /** After this many sync intervals of differing member lists, stop waiting for gossip. */
     private static final int MAX_INTERVALS_WITHOUT_MATCH = 2;
 
     private final SwimContext context;
@@ -73,19 +73,19 @@ public final class Sync {
         return propagation;
     }
 
-    /** When a member's view hash last matched this node's. */
+    /** When a peer last reported the same member list hash as this node's. */
     public long lastEqualViewNanos() {
         return lastEqualViewNanos;
     }
 
-    /** Whether this node or many others just joined. If so, sync replies are not gossiped. */
+    /** Whether this node joined recently, or many other nodes did. */
     public boolean isCatchingUp() {
         return catchUp.isRunning();
     }
 
     /**
-     * Adds an unknown sender as a member, and syncs with an unknown or restarted sender if a sync
-     * is allowed now. Starts {@link CatchUp} on first contact and while the cluster grows.
+     * Adds an unknown sender as a member, and syncs with a new or restarted sender if allowed now.
+     * On first contact or during a burst of joins, also starts polling a seed for changes.
      */
     public void addSender(Packet packet) {
         NodeId node = packet.sender();
@@ -116,8 +116,8 @@ public final class Sync {
     }
 
     /**
-     * Sends this node's new metadata to its last sync partner, usually a seed, if gossip would not
-     * spread it. That is the case before this node knows any peer, and while many nodes start.
+     * Sends this node's changed metadata directly to the peer it last synced with. Does so only
+     * while it knows no live peer or many nodes are starting, when gossip may be skipped.
      */
     public void memberChanged(MemberChange change) {
         boolean isOwnMetadata =
@@ -129,7 +129,7 @@ public final class Sync {
         }
     }
 
-    /** Handles sync messages, and the view hash that pings, acks and pulls carry. */
+    /** Handles sync messages, and checks the member list hash in pings, acks and pulls. */
     public void handle(Packet packet) {
         Message message = packet.message();
         NodeId from = packet.sender();
@@ -150,7 +150,7 @@ public final class Sync {
         }
     }
 
-    /** Compares this node's view with the hash that a member sent, and starts a sync if needed. */
+    /** Compares a peer's member list hash with this node's, and starts a sync if needed. */
     private void compareViews(NodeId node, long viewHash) {
         gossiper.compareViews(viewHash);
         if (members.getLive(node) == null) {
@@ -193,10 +193,7 @@ public final class Sync {
         }
     }
 
-    /**
-     * Pings the member again once the view has stopped changing. Otherwise, a node that missed an
-     * update would notice only at the next probe.
-     */
+    /** Schedules a ping to compare member list hashes again without waiting for a probe. */
     private void scheduleComparison(NodeId node) {
         long settledNanos = membership.lastChangeNanos() + config.quietNanos();
         long pauseEndNanos = startedNanos + (config.intervalNanos() << fruitlessSyncs);
@@ -232,7 +229,7 @@ public final class Sync {
         sender.sendSyncRequest(transport, node, exchange.request(), catchUp.isRunning());
     }
 
-    /** Sends back what the sync partner lacks. The caller has already merged the reply's rumors. */
+    /** Answers a sync reply, already merged, with the member data that its sender lacks. */
     private void handleReply(Packet packet, Message.SyncReply reply) {
         if (exchange != null && !membership.localMember().isLeaving()) {
             exchange.handleReply(packet, reply);
@@ -242,7 +239,7 @@ public final class Sync {
         }
     }
 
-    /** Asks the packet's sender for any announced metadata that this node lacks. */
+    /** Requests missing metadata from the sender of a packet that lists only its version. */
     public void fetchMetadata(Packet packet) {
         boolean isUdpOnly = exchange != null && exchange.isUdpOnly();
         metadataFetcher.fetch(packet, isUdpOnly);

@@ -21,12 +21,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * One sync that this node started: it asks another node for what differs, and then sends back what
- * that node lacks. The reply must repeat the random salt of the request, so a forged reply gets no
- * answer.
+ * One exchange of member data, started by this node: requests the entries that differ, then sends
+ * back those the peer lacks. Ignores replies that do not echo the request's random salt.
  */
 final class SyncExchange {
-    /** Transports for request and reply. If a sync has no effect, the next tries another path. */
+    /** Transports for a sync request and its reply. Each retry uses the next option. */
     enum Path {
         /** Request by UDP, reply by UDP or, if it is large, by TCP. */
         ANY,
@@ -82,10 +81,7 @@ final class SyncExchange {
         return path == Path.UDP_ONLY;
     }
 
-    /**
-     * Sends back what the partner lacks in the buckets that this packet covers, and corrects
-     * outdated rumors.
-     */
+    /** Answers a sync reply with the member data that its sender lacks or has out of date. */
     void handleReply(Packet packet, Message.SyncReply reply) {
         if (!partner.address().equals(packet.sender().address())
                 || reply.salt() != salt

@@ -20,8 +20,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Answers the sync requests of others, within limits. The sender of a UDP packet is easily forged,
- * so answers by UDP have a few packets at most, and go only to members that have answered a probe.
+ * Answers sync and metadata requests at a limited rate. To prevent amplification attacks, UDP
+ * replies are limited to a few packets and go only to members that have answered a probe.
  */
 final class SyncResponder {
     /** Maximum number of UDP packets in an answer. Larger answers travel by TCP. */
@@ -57,7 +57,7 @@ final class SyncResponder {
                         context.timers(), BYTES_PER_SECOND, BYTES_PER_SECOND, Long.MAX_VALUE);
     }
 
-    /** Sends what this node knows about the members in the buckets that differ. */
+    /** Answers a sync request with the member data on which the two nodes differ. */
     void handleRequest(Packet packet, Message.SyncRequest request) {
         MemberState asker = members.getLive(packet.sender());
         if (asker == null) {
@@ -90,10 +90,10 @@ final class SyncResponder {
     }
 
     /**
-     * Sends the differences. A bucket is never split between packets: the receiver would conclude
-     * that this node does not know the missing members.
+     * Sends the differing members. Members of one hash bucket stay in one packet, because the
+     * receiver assumes that this node lacks any member missing from the bucket.
      *
-     * @return false if nothing was sent, because the answer is too large for UDP and may use TCP
+     * @return false if nothing was sent because the answer is too large for UDP; retry by TCP
      */
     private boolean answer(
             TransportKind transport,
@@ -162,7 +162,7 @@ final class SyncResponder {
         return rumors;
     }
 
-    /** Sends the requested metadata up to the byte limit. The rest is announced again later. */
+    /** Sends the requested metadata, omitting whatever exceeds the size limit for a reply. */
     void handleMetadataRequest(Packet packet, Message.MetadataRequest request) {
         MemberState asker = members.getLive(packet.sender());
         if (asker == null || !admit(packet)) {

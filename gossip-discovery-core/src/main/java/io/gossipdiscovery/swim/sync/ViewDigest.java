@@ -19,7 +19,7 @@ final class ViewDigest {
     private ViewDigest() {}
 
     /**
-     * Returns the binary logarithm of the number of buckets.
+     * Returns log2 of the number of hash buckets into which a sync request groups the members.
      *
      * @param roomBytes maximum size of the hashes of all buckets together
      */
@@ -33,7 +33,7 @@ final class ViewDigest {
         return Integer.SIZE - 1 - Integer.numberOfLeadingZeros(number);
     }
 
-    /** Returns the bucket of an address. It is the same on all nodes. */
+    /** Returns the index of the hash bucket for an address. All nodes get the same index. */
     static int bucket(Address address, int bucketBits) {
         return (int) (MemberState.hash(address) >>> Long.SIZE - bucketBits);
     }
@@ -47,7 +47,7 @@ final class ViewDigest {
         return count;
     }
 
-    /** Returns the hashes of all buckets. */
+    /** Groups the members into buckets by address and returns one hash per bucket. */
     static List<Short> hashes(MemberList members, int bucketBits, long salt) {
         long[] sums = new long[1 << bucketBits];
         for (MemberState member : members.all()) {
@@ -60,7 +60,7 @@ final class ViewDigest {
         return hashes;
     }
 
-    /** Returns the hash of a bucket, from the sum of the hashes of its members. */
+    /** Reduces the sum of several members' hashes to a salted 16-bit hash. */
     static short hash(long sum, long salt) {
         return (short) WireFormat.mix(sum ^ salt);
     }

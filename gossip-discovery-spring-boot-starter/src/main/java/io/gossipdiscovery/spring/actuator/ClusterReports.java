@@ -48,8 +48,8 @@ final class ClusterReports {
     }
 
     /**
-     * Adds the instances of a service that the load balancer may choose. If all are ejected, it may
-     * choose any.
+     * Collects the instances of a service that the load balancer may choose. Instances ejected
+     * after failed calls are left out, unless the service has no others.
      */
     private void addCallable(String service) {
         List<CatalogEntry> candidates =
@@ -84,8 +84,8 @@ final class ClusterReports {
     }
 
     /**
-     * Returns all events except SUSPECTED. The member's status already shows an ongoing suspicion,
-     * and a later event such as RECOVERED or DIED shows a past one.
+     * Returns the node's event log without SUSPECTED entries, which are redundant. A current
+     * suspicion shows in the member's status, and a past one as an entry such as RECOVERED or DIED.
      */
     List<EventReport> events() {
         return running.events().stream()

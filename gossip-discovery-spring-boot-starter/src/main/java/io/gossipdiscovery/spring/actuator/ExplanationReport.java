@@ -19,15 +19,15 @@ import java.util.Optional;
  * Response of {@code /actuator/gossip/{member}}: why this node considers a member alive, suspect or
  * dead.
  *
- * @param name name of its first instance, or its address
+ * @param name name of the member's first service instance, or else the member's address
  * @param address gossip address of the member
- * @param id address and generation; id, status and started are null if the member is unknown
+ * @param id address and process start time; null if the member is unknown
  * @param since when this node saw the member enter its current status
- * @param lastReply when it last replied to a probe of this node
- * @param confirmations number of live members known to share this node's view since the latest
- *     entry in {@code steps}
+ * @param lastReply when the member last replied to a probe from this node
+ * @param confirmations number of live members whose view of the cluster matched this node's after
+ *     the last entry in {@code steps}
  * @param calls failed calls of this application to the member, or null if there were none
- * @param steps the member history, oldest first
+ * @param steps observations that led to the member's status, oldest first
  */
 public record ExplanationReport(
         String name,
@@ -49,7 +49,7 @@ public record ExplanationReport(
         }
     }
 
-    /** One entry of the member history; the JSON form of {@link Explanation.Step}. */
+    /** One observation that explains a member's status: an {@link Explanation.Step} as JSON. */
     public record StepReport(
             Instant at,
             Explanation.Kind kind,

@@ -31,8 +31,8 @@ public final class GossipEndpoint {
     private final OutlierEjection ejection;
 
     /**
-     * @param registry source of status overrides; null if there is no registry
-     * @param ejection tracks the instances ejected after failed calls
+     * @param registry supplies the instance statuses that an operator set manually; may be null
+     * @param ejection tracks the instances that the load balancer avoids after failed calls
      */
     public GossipEndpoint(
             GossipNode node, @Nullable GossipServiceRegistry registry, OutlierEjection ejection) {
@@ -146,7 +146,7 @@ public final class GossipEndpoint {
                 || member.instances().stream().anyMatch(instance -> instance.id().equals(text));
     }
 
-    /** Returns the failures of the member's first instance with failed calls, or null if none. */
+    /** Reports failed calls to the member, or null. Covers only the first affected instance. */
     private @Nullable CallReport calls(Optional<Member> member) {
         return member.stream()
                 .flatMap(it -> it.instances().stream())

@@ -18,11 +18,11 @@ import java.util.function.ToDoubleFunction;
 
 /**
  * Micrometer meters of the node, used by the dashboard in {@code docs/metrics}. {@link
- * GossipDiscovery#counters} has more details.
+ * GossipDiscovery#counters} provides more detailed counters.
  *
- * <p>No tag names a member, so the number of meters does not grow with the cluster. The tags for
- * cluster and service have a prefix, because Prometheus often adds labels named {@code cluster} and
- * {@code service} itself.
+ * <p>Meters are not tagged by member, so their number does not grow with the cluster. The tags
+ * {@code gossip.cluster} and {@code gossip.service} are prefixed to avoid a clash with the {@code
+ * cluster} and {@code service} labels that Prometheus often adds.
  */
 public final class GossipMeters implements MeterBinder {
     private static final String CLUSTER = "gossip.cluster";

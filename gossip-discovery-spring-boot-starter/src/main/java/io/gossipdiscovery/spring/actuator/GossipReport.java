@@ -40,17 +40,17 @@ public record GossipReport(
     /**
      * A node of the cluster.
      *
-     * @param name name of its first instance, or its address
+     * @param name name of the member's first service instance, or else the member's address
      * @param address gossip address; {@code /actuator/gossip/{address}} explains the status
-     * @param id address and generation (process start), as in the log
+     * @param id address and start time of the member's process, as shown in the log
      * @param flapping whether callers avoid the node because it failed and recovered too often
      * @param started when its process started
      * @param since when this node saw the member enter its current status
      * @param services services of the node; empty if they are not known yet
-     * @param evidence why it is suspect or dead
+     * @param evidence kind of failure for which the member is suspected or was declared dead
      * @param reporters number of members that reported it as suspect or dead
-     * @param deadAt when a suspect is declared dead if it does not reply
-     * @param agrees whether it has the same view of the cluster as this node
+     * @param deadAt when the suspected member will be declared dead unless it replies
+     * @param agrees whether the member has the same view of the cluster as this node
      */
     public record MemberReport(
             String name,
@@ -71,10 +71,10 @@ public record GossipReport(
     /**
      * An instance of a service.
      *
-     * @param node gossip address of its node
+     * @param node gossip address of the node that registered the instance
      * @param since when this node saw the instance enter its current state
-     * @param callable whether the load balancer of this application may choose it now
-     * @param override status that an operator set through this application
+     * @param callable whether this application's load balancer may choose the instance now
+     * @param override status that an operator set manually in this application's registry, or null
      */
     public record InstanceReport(
             String id,
@@ -91,9 +91,9 @@ public record GossipReport(
             @Nullable EjectionReport ejection) {}
 
     /**
-     * Outlier ejection of an instance by this application's load balancer.
+     * A period in which this application's load balancer avoids an instance after failed calls.
      *
-     * @param until when the ejection ends
+     * @param until when the period ends
      * @param failures number of failed calls since the last successful one
      */
     public record EjectionReport(Instant since, Instant until, int failures, String reason) {}
@@ -101,9 +101,9 @@ public record GossipReport(
     /**
      * An entry of the node's event log.
      *
-     * @param at start time of the event, or its end time if {@code millis} is set
-     * @param member name of the member that it is about; null if it is about this node
-     * @param published name of the event that the member published
+     * @param at when the event happened; if it has a duration ({@code millis}), when it ended
+     * @param member name of the affected member; null if the entry is about this node
+     * @param published name of the application event, if the entry records that one was published
      */
     public record EventReport(
             Instant at,

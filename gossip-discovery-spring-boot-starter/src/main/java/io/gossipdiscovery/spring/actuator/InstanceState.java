@@ -8,16 +8,16 @@ import io.gossipdiscovery.model.MemberStatus;
 
 import org.jspecify.annotations.Nullable;
 
-/** Displayed state of an instance: its announced status, an ejection, or a failure of its node. */
+/** State of an instance in the actuator: its own status, or a problem that this node detected. */
 public enum InstanceState {
     UP,
     STARTING,
     DRAINING,
     OUT_OF_SERVICE,
     UNKNOWN,
-    /** This application's load balancer ejected the instance after a failed call. */
+    /** This application's load balancer temporarily avoids the instance because a call failed. */
     EJECTED,
-    /** The instance's node failed and recovered too often. */
+    /** Callers avoid the instance because its node failed and came back repeatedly. */
     FLAPPING,
     /** The instance's node does not reply to probes. */
     SUSPECT,

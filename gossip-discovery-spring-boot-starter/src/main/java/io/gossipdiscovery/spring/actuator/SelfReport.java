@@ -21,12 +21,12 @@ import java.util.function.ToLongFunction;
 /**
  * Describes the local node in the response of {@code /actuator/gossip}.
  *
- * @param localHealth how slow this node itself is: 0 is healthy, higher is worse
+ * @param localHealth how slowly this node is running: 0 is healthy, higher values are slower
  * @param isolatedSince when all peers stopped replying, or null if the node is not isolated
  * @param lastReply when another node last replied
  * @param unreached whether other nodes cannot reach the advertised address
  * @param unreachableInstances local instances to which callers could not connect
- * @param rejections senders of packets that this node dropped
+ * @param rejections senders whose packets this node dropped
  */
 public record SelfReport(
         String name,
@@ -49,7 +49,7 @@ public record SelfReport(
         ON,
         /** Not encrypted, but only this machine can reach the node. */
         OFF,
-        /** Accepts unencrypted packets from other machines, so an attacker can redirect calls. */
+        /** Not encrypted, and other machines can reach the node and forge registrations. */
         UNPROTECTED;
 
         static Encryption of(GossipDiscovery running) {
@@ -61,9 +61,9 @@ public record SelfReport(
     }
 
     /**
-     * Failure detection times: how soon a member that stops replying is avoided and removed.
+     * Estimated times until callers avoid an unresponsive member and until it is declared dead.
      *
-     * @param preset name of the preset, or null if its timings were changed
+     * @param preset LOCAL, LAN or WAN; null if the failure detection settings match none of them
      */
     public record Detection(
             @Nullable String preset, long avoidedAfterMillis, long removedAfterMillis) {

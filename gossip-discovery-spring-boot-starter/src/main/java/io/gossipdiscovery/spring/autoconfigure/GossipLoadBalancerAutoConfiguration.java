@@ -39,7 +39,7 @@ public final class GossipLoadBalancerAutoConfiguration {
         return new OutlierEjection(properties.loadBalancer().ejectionTime());
     }
 
-    /** Enables retries after a failure to connect. All resending clients depend on this bean. */
+    /** Lets HTTP clients retry a request on another instance if they cannot connect. */
     @Bean
     @ConditionalOnMissingBean
     @ConditionalOnBooleanProperty(

@@ -5,8 +5,8 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 
 /**
- * Matches if callers can reach this application: it has a web server, or its settings name a port
- * or a service.
+ * Matches if this application has something to register: it is a web application, or {@code
+ * registration.port} or {@code services} is set.
  */
 final class OnRegistrationCondition extends AnyNestedCondition {
     OnRegistrationCondition() {

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
  * began.
  */
 final class SharedCache {
-    /** Number of hash buckets. The latest eviction is tracked per bucket, not per key. */
+    /** Number of hash buckets for cache keys. Evictions are tracked per bucket to bound memory. */
     private static final int GROUPS = 1024;
 
     private final Cache local;
@@ -40,13 +40,13 @@ final class SharedCache {
         return lastNumber.get();
     }
 
-    /** Stores a value, then drops it if the key was evicted since {@code lastEviction} was read. */
+    /** Stores a value, then removes it if evictions after {@code lastEviction} may affect it. */
     void put(Object key, @Nullable Object value, long lastEviction) {
         local.put(key, value);
         dropIfEvicted(key, lastEviction);
     }
 
-    /** Removes the entry if its hash bucket has an eviction newer than {@code lastEviction}. */
+    /** Removes the key if it may have been evicted after eviction number {@code lastEviction}. */
     void dropIfEvicted(Object key, long lastEviction) {
         if (lastOfGroup.get(group(key)) > lastEviction) {
             local.evict(key);

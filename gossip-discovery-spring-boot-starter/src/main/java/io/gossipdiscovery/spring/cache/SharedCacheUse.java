@@ -8,8 +8,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Per-invocation view of a {@link SharedCache}. Spring gets a new view for each call of a
- * cache-annotated method, so the view can detect evictions during that call's load.
+ * View of a {@link SharedCache} for one call of a method such as a {@code @Cacheable} one. If the
+ * key is evicted while the method runs, the result may be stale and is not kept in the cache.
  */
 final class SharedCacheUse implements Cache {
     private final SharedCache cache;
@@ -65,7 +65,7 @@ final class SharedCacheUse implements Cache {
                 .whenComplete((value, error) -> cache.dropIfEvicted(key, before));
     }
 
-    /** Stores a value. Unless this follows a cache lookup, other instances evict the key. */
+    /** Stores a value. A put without a prior lookup is an update, so peers evict their copy. */
     @Override
     public void put(Object key, @Nullable Object value) {
         cache.put(key, value, lastEviction);

@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
 public final class SharedCaches implements AutoCloseable {
     private static final String EVENT = "gossip-discovery.eviction";
 
-    /** Delay before retrying a failed broadcast. The retry clears the whole cache on peers. */
+    /** If an eviction cannot be sent, peers are told to clear that cache after this delay. */
     private static final long RETRY_MILLIS = 1_000;
 
     private final GossipNode node;
@@ -57,8 +57,8 @@ public final class SharedCaches implements AutoCloseable {
     }
 
     /**
-     * Wraps a shared cache for one invocation; returns other caches unchanged. Writes and evictions
-     * are deferred until the transaction commits, so that no instance reloads the old value.
+     * Wraps a cache listed in {@code shared-evictions}; returns others unchanged. The wrapper
+     * defers writes and evictions until the transaction commits, so peers do not reload stale data.
      */
     Cache share(Cache cache) {
         if (!names.contains(cache.getName())) {

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * Service names are not case-sensitive.
  */
 public final class GossipDiscoveryClient implements DiscoveryClient {
-    /** The cache is cleared when its size exceeds the catalog's service count by more than this. */
+    /** The lookup cache is cleared once its entries outnumber known services by more than this. */
     private static final int MAX_OUTDATED = 64;
 
     private static final Logger log = LoggerFactory.getLogger(GossipDiscoveryClient.class);
@@ -67,7 +67,7 @@ public final class GossipDiscoveryClient implements DiscoveryClient {
         return order;
     }
 
-    /** Returns the instances of a service in the catalog's order, or none for an unknown name. */
+    /** Returns the usable instances of a service, or an empty list if the service is unknown. */
     List<ServiceInstance> select(Catalog catalog, String service) {
         List<CatalogEntry> entries = catalog.all(service);
         if (entries.isEmpty()) {
@@ -97,7 +97,7 @@ public final class GossipDiscoveryClient implements DiscoveryClient {
                 .orElse(List.of());
     }
 
-    /** Returns an empty stream if a filter rejects the instance or its address is invalid. */
+    /** Converts the entry. Returns empty if the instance is filtered out or has an invalid URI. */
     private Stream<ServiceInstance> convert(CatalogEntry entry) {
         ServiceInstance instance;
         try {

@@ -9,9 +9,9 @@ import org.springframework.context.SmartLifecycle;
 import java.util.List;
 import java.util.function.Function;
 
-/** Subscribes to cluster events on each lifecycle start, and unsubscribes on stop. */
+/** Subscribes to messages from other nodes when the context starts, and unsubscribes on stop. */
 public final class NodeSubscriptions implements SmartLifecycle {
-    /** Lifecycle phase that starts right after the node and stops right before it. */
+    /** Lifecycle phase for beans that start right after the node and stop right before it. */
     public static final int WITH_NODE = GossipNode.PHASE + 1;
 
     private final GossipNode node;

@@ -1,4 +1,4 @@
-/** Events and questions between applications. */
+/** Broadcasts events and requests to all applications in the cluster. */
 @NullMarked
 package io.gossipdiscovery.spring.events;
 

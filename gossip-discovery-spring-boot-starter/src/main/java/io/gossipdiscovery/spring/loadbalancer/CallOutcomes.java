@@ -134,8 +134,8 @@ public final class CallOutcomes implements LoadBalancerLifecycle<Object, Object,
     }
 
     /**
-     * Probes the instance's node now, because it may be dead. If the connection was refused, also
-     * tells the node that callers cannot connect to the instance, so that it logs a warning.
+     * Probes the node that hosts the instance, since a failed call may mean that the node is dead.
+     * If the connection was refused, also notifies that node, which logs a warning.
      */
     private static void check(
             GossipDiscovery running, CatalogEntry entry, ConnectionFailure failure) {

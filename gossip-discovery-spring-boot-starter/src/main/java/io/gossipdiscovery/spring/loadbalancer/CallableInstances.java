@@ -9,10 +9,10 @@ import reactor.core.publisher.Flux;
 import java.util.List;
 
 /**
- * Wraps the application's discovery clients for the load balancer, and removes the instances that
- * it should not choose: ejected ones, and those without a port.
+ * Wraps the application's discovery clients to hide instances from the load balancer: those ejected
+ * after failed calls, and those without a port.
  *
- * <p>The load balancer's zone preference, sticky sessions and other features work on the result.
+ * <p>Zone preference, sticky sessions and similar features apply to the remaining instances.
  */
 public final class CallableInstances {
     private final OutlierEjection ejection;
@@ -29,7 +29,7 @@ public final class CallableInstances {
         return new Reactive(client, this);
     }
 
-    /** Removes ejected instances, and those with port 0, which have no web server. */
+    /** Removes instances that have no port or were ejected after failed calls. */
     private List<ServiceInstance> filter(List<ServiceInstance> instances) {
         return ejection.withoutEjected(
                 instances.stream().filter(instance -> instance.getPort() != 0).toList());

@@ -41,7 +41,7 @@ enum ConnectionFailure {
     /** Maximum number of nested causes to look at. */
     private static final int MAX_CAUSES = 8;
 
-    /** Matched by name, because Apache HttpClient and Reactor Netty are optional dependencies. */
+    /** Exceptions for a connection closed early. Uses names, as their libraries are optional. */
     private static final Set<String> CLOSED_WITHOUT_RESPONSE =
             Set.of("NoHttpResponseException", "PrematureCloseException");
 

@@ -19,7 +19,7 @@ import java.util.function.LongSupplier;
  * ejected, all are called. Other applications are not affected. Thread-safe.
  */
 public final class OutlierEjection {
-    /** Longest time for which an instance is ejected. */
+    /** Maximum time for which the load balancer avoids an instance after a failed call. */
     private static final long MAX_NANOS = Duration.ofMinutes(1).toNanos();
 
     /** Maximum number of tracked instances. At the limit, the least recently updated is removed. */
@@ -60,7 +60,7 @@ public final class OutlierEjection {
         return Duration.ofNanos(nanos);
     }
 
-    /** Returns whether a duration returned by {@link #eject} is the initial one, before backoff. */
+    /** Returns whether the duration equals the ejection time for an instance's first failure. */
     boolean isFirst(Duration time) {
         return time.toNanos() == firstNanos;
     }
@@ -78,19 +78,19 @@ public final class OutlierEjection {
         return last != null && last - nanos > 0;
     }
 
-    /** Returns whether an instance is ejected now. */
+    /** Returns whether the load balancer currently avoids the instance because a call failed. */
     public synchronized boolean isEjected(Instance instance) {
         return isEjected(InstanceAddress.of(instance));
     }
 
-    /** Returns the remaining ejection time, or zero if the instance is not ejected. */
+    /** Returns how much longer the load balancer avoids the instance, or zero if it does not. */
     public synchronized Duration remaining(Instance instance) {
         Ejection ejection = ejections.get(InstanceAddress.of(instance));
         long nanos = ejection == null ? 0 : ejection.remainingNanos(clock.getAsLong());
         return Duration.ofNanos(Math.max(0, nanos));
     }
 
-    /** Returns a hash of the active ejections, used to detect changes. */
+    /** Returns a hash for detecting changes in which instances the load balancer avoids. */
     public synchronized int version() {
         long now = clock.getAsLong();
         return ejections.entrySet().stream()
@@ -103,7 +103,7 @@ public final class OutlierEjection {
         return callFailures;
     }
 
-    /** Returns the instances that are not ejected, or all of them if all are ejected. */
+    /** Filters out instances ejected after failed calls, unless that would leave none. */
     synchronized List<ServiceInstance> withoutEjected(List<ServiceInstance> instances) {
         if (ejections.isEmpty()) {
             return instances;

@@ -21,7 +21,7 @@ public final class Resender {
         T run() throws E;
     }
 
-    /** Remembers that a call failed with this exception before the request was sent. */
+    /** Marks the exception as thrown before the request was sent, so that a retry is safe. */
     void addUnsent(Throwable failure) {
         unsent.add(failure);
     }

@@ -34,7 +34,7 @@ final class AddressChooser {
     }
 
     /**
-     * @param bound the wildcard address, which tells whether the node uses IPv6
+     * @param bound wildcard address that the node listens on; determines whether IPv6 can be used
      * @throws InvalidGossipPropertyException if this machine has no address except loopback
      */
     Address choose(Address bound, List<String> seeds) {

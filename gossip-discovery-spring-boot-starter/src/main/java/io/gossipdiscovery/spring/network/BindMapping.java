@@ -40,9 +40,9 @@ public final class BindMapping {
     }
 
     /**
-     * Returns the configured bind address. Its port is always 1 and has no meaning.
+     * Returns the IP address set in {@code bind.address}, with a placeholder port of 1.
      *
-     * @throws InvalidGossipPropertyException if it is not an IP address
+     * @throws InvalidGossipPropertyException if the setting is not an IP address
      */
     public static Address bound(GossipDiscoveryProperties properties) {
         return literal(BIND_ADDRESS, properties.bind().address());
@@ -133,8 +133,8 @@ public final class BindMapping {
     }
 
     /**
-     * Checks that this node and at least one seed can reach each other. Skips the check unless all
-     * seeds are IP addresses, because host names may resolve differently later.
+     * Rejects the settings if all seeds use an IP version that this node cannot, or if all are
+     * remote while this node advertises loopback. Applies only if every seed is an IP address.
      */
     private void requireReachable(Address advertised, List<Address> literals, int seeds) {
         if (literals.isEmpty() || literals.size() < seeds) {

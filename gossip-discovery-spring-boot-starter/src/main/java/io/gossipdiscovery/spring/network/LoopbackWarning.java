@@ -16,7 +16,7 @@ public final class LoopbackWarning {
 
     private LoopbackWarning() {}
 
-    /** Logs the warning unless {@code bind.address} or {@code seeds} is set. */
+    /** On Kubernetes, logs a warning if neither {@code bind.address} nor {@code seeds} is set. */
     public static void check(GossipDiscoveryProperties properties, Environment environment) {
         boolean isDefault =
                 properties.seeds() == null

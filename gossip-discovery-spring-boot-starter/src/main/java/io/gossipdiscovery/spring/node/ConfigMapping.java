@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 
 /** Builds the configuration of the node from the application's settings, and checks them. */
 public final class ConfigMapping {
-    /** Prefix of a seed without a port, as in {@code dns:name}. The port of this node is added. */
+    /** Prefix of a {@code dns:name} seed, whose addresses are contacted on this node's own port. */
     private static final String DNS = "dns:";
 
     private ConfigMapping() {}
@@ -130,8 +130,8 @@ public final class ConfigMapping {
     }
 
     /**
-     * Returns the port for a {@code dns:} seed. This is the port at which other nodes reach this
-     * one, because all nodes of a cluster should use the same port.
+     * Returns this node's advertised or configured port, for use with a {@code dns:name} seed. Such
+     * a seed has no port, so all nodes are assumed to use the same one.
      */
     private static int ownPort(String property, GossipDiscoveryProperties properties) {
         Integer bound = properties.bind().port();
@@ -154,7 +154,7 @@ public final class ConfigMapping {
         return labels;
     }
 
-    /** Adds a label, if it is set. The label name is also the property name in error messages. */
+    /** Validates the region or zone setting and adds it to the node's labels, unless blank. */
     private static void label(Map<String, String> labels, String name, @Nullable String value) {
         if (StringUtils.hasText(value)) {
             Map<String, String> label = Map.of(name, value);

@@ -38,7 +38,7 @@ public final class GossipNode implements SmartLifecycle, AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(GossipNode.class);
 
-    /** How long {@link #stop} waits after the grace period before it closes the node anyway. */
+    /** Extra time beyond {@code shutdown.grace} that {@link #stop} waits for the node to leave. */
     private static final Duration SLACK = Duration.ofSeconds(1);
 
     private final GossipConfig config;
@@ -49,7 +49,7 @@ public final class GossipNode implements SmartLifecycle, AutoCloseable {
     private volatile @Nullable GossipDiscovery latest;
     private volatile boolean running;
 
-    /** Creates a node on real sockets, with the seeds of its configuration. */
+    /** Creates a node that uses the real network and joins through the seeds in {@code config}. */
     public GossipNode(GossipConfig config, Duration grace, List<SwimListener> listeners) {
         this(config, Network.SOCKETS, List.of(), grace, listeners);
     }
@@ -99,7 +99,7 @@ public final class GossipNode implements SmartLifecycle, AutoCloseable {
         return running ? Optional.ofNullable(latest) : Optional.empty();
     }
 
-    /** Returns the known services. After a stop, returns the last known catalog. */
+    /** Returns the services that the node knows, or last knew if it has stopped. */
     public Catalog catalog() {
         GossipDiscovery node = latest;
         return node == null ? Catalog.EMPTY : node.catalog();
@@ -115,8 +115,8 @@ public final class GossipNode implements SmartLifecycle, AutoCloseable {
     }
 
     /**
-     * Sends the leave message and closes the node. Waits at most the grace period plus 1 s for the
-     * leave to complete.
+     * Tells other nodes that this node is leaving, then closes it. Waits at most {@code
+     * shutdown.grace} plus 1 s.
      */
     @Override
     public synchronized void stop() {
@@ -152,8 +152,8 @@ public final class GossipNode implements SmartLifecycle, AutoCloseable {
     }
 
     /**
-     * Keeps the node running while Spring pauses a context, because callers avoid nodes that
-     * restart often.
+     * Returns false, so the node keeps running while Spring pauses the application context.
+     * Otherwise every pause would make the node leave the cluster and join again.
      */
     @Override
     public boolean isPauseable() {
@@ -192,7 +192,7 @@ public final class GossipNode implements SmartLifecycle, AutoCloseable {
 
     /**
      * Returns whether to fall back to a random port because all default ports are in use. Returns
-     * false if {@code advertise.port} is set, because that port is forwarded to a default port.
+     * false if {@code advertise.port} is set, because a port mapping would not reach a random port.
      */
     private boolean areDefaultPortsTaken(StartFailedException e) {
         BindConfig bind = config.bind();

@@ -40,7 +40,7 @@ public final class Drain implements SmartLifecycle {
     private volatile boolean running;
 
     /**
-     * @param limit longest delay of the shutdown; 0 for none
+     * @param limit maximum time to delay shutdown while callers switch instances; 0 means no delay
      */
     public Drain(GossipNode node, Duration limit, Environment environment) {
         this.node = node;
@@ -56,7 +56,7 @@ public final class Drain implements SmartLifecycle {
         }
     }
 
-    /** Announces the instances as draining without waiting. */
+    /** Tells other nodes that this application is shutting down. Does not wait for replies. */
     @Override
     public void stop() {
         running = false;
@@ -85,7 +85,7 @@ public final class Drain implements SmartLifecycle {
                         });
     }
 
-    /** Returns how much longer to delay shutdown after announcing the DRAINING status. */
+    /** Returns how much longer to delay shutdown so that callers can switch to other instances. */
     private Duration rest(GossipDiscovery gossip, long start, Visibility seen) {
         if (seen.members() == 0 || limit.isZero()) {
             return Duration.ZERO;

@@ -50,8 +50,7 @@ public final class GossipAutoServiceRegistration
     private boolean running;
 
     /**
-     * @param main registration of the application itself; if it has no port, the port of the web
-     *     server is added
+     * @param main registration of the application itself; its port defaults to the web server's
      */
     public GossipAutoServiceRegistration(
             ApplicationContext context,
@@ -111,7 +110,7 @@ public final class GossipAutoServiceRegistration
         }
     }
 
-    /** Runs before Spring Boot's own listener, which changes the health group 'readiness'. */
+    /** Runs first, so peers learn that this instance is ready before its readiness probe passes. */
     @Override
     public int getOrder() {
         return HIGHEST_PRECEDENCE;
@@ -125,7 +124,7 @@ public final class GossipAutoServiceRegistration
         return before;
     }
 
-    /** Sets the status that callers see while the application is ready. */
+    /** Sets the status from the health check. Callers see it only if the application is ready. */
     public synchronized void setHealth(InstanceStatus health) {
         this.health = health;
         statusChanged();

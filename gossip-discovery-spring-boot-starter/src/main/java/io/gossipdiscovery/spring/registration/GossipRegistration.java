@@ -24,12 +24,12 @@ public final class GossipRegistration implements Registration {
         current = new GossipServiceInstance(instance);
     }
 
-    /** Returns the instance with its own status, ignoring any operator override. */
+    /** Returns the instance with the status set by the application, not one set by an operator. */
     public Instance instance() {
         return current.instance();
     }
 
-    /** Replaces the instance. Other nodes see the change once it is registered again. */
+    /** Replaces the instance locally. Register this object again to publish the change. */
     public void update(Instance instance) {
         current = new GossipServiceInstance(instance);
     }

@@ -30,7 +30,7 @@ public final class GossipServiceRegistry
     /** Value for {@link #setStatus} that removes a status override. */
     public static final String CANCEL_OVERRIDE = "CANCEL_OVERRIDE";
 
-    /** Maximum wait for peers to acknowledge a registration, since a frozen peer never replies. */
+    /** Maximum time to wait for other nodes to acknowledge this application's registration. */
     private static final Duration MAX_WAIT = Duration.ofSeconds(2);
 
     private static final Logger log = LoggerFactory.getLogger(GossipServiceRegistry.class);
@@ -66,7 +66,7 @@ public final class GossipServiceRegistry
         }
     }
 
-    /** Waits until all other nodes know the registered instances, for at most 2 seconds. */
+    /** Waits up to 2 seconds for all other nodes to learn of this application's instances. */
     void awaitVisible() {
         node.running()
                 .ifPresent(
@@ -133,7 +133,8 @@ public final class GossipServiceRegistry
     }
 
     /**
-     * Publishes the instances that were registered before the node started, except draining ones.
+     * Announces the instances that were registered before the node started. Discards those with
+     * status {@code DRAINING}, which are left over from an earlier stop.
      */
     @Override
     public synchronized void start() {

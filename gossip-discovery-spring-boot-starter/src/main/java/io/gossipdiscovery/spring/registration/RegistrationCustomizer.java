@@ -8,6 +8,6 @@ import io.gossipdiscovery.model.Instance;
  */
 @FunctionalInterface
 public interface RegistrationCustomizer {
-    /** Returns the instance to register. Its status is overwritten from readiness and health. */
+    /** Returns the instance to register. Any status set here is ignored. */
     Instance customize(Instance instance);
 }

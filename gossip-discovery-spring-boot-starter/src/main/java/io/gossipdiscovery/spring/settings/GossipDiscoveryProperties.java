@@ -17,13 +17,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Settings under {@code gossip.discovery}. Timings have the names of the core's configuration; if
- * they are not set, the preset applies. Immutable.
+ * Settings under {@code gossip.discovery}. Unset probe, suspicion, dissemination and sync settings
+ * take their defaults from {@code preset}. Immutable.
  *
  * @param enabled Whether this application takes part in service discovery.
  * @param cluster Name of the cluster. Nodes of other clusters are ignored.
- * @param preset Default timings, chosen by the network between the nodes. 'auto' is 'local' if the
- *     node listens on loopback, else 'lan'.
+ * @param preset Kind of network between the nodes, which determines the default timeouts and
+ *     intervals. 'auto' means 'local' if the node listens on loopback, else 'lan'.
  * @param bind Address and port at which this node listens.
  * @param advertise Address and port at which other nodes reach this one.
  * @param seeds Nodes that this node contacts first, as host:port, dns:name, srv:name or file:path.
@@ -40,18 +40,17 @@ import java.util.Map;
  * @param registration How this application registers itself.
  * @param health Health component 'gossip'.
  * @param security Encryption of the packets between nodes.
- * @param order Order among several discovery clients. The client with the lowest order that knows a
- *     service answers.
+ * @param order Order of this discovery client among others. A lookup uses the client with the
+ *     lowest order that knows the service.
  * @param eventTypes Classes of events that this application exchanges with others through
  *     'GossipEvents'.
- * @param sharedEvictions Names of caches. If one instance evicts an entry of them, all instances
- *     do.
+ * @param sharedEvictions Names of the caches whose evictions are broadcast to all instances.
  * @param shutdown Time limits at shutdown.
- * @param loadBalancer Which instances callers get.
- * @param probe Probes, which find members that do not answer.
- * @param suspicion Time that a suspected member has to answer before it is declared dead.
- * @param dissemination How news spreads between nodes.
- * @param sync Repair of differences between the views of two nodes.
+ * @param loadBalancer How the load balancer handles connection failures.
+ * @param probe Pings that detect failed members.
+ * @param suspicion When an unresponsive member is declared dead.
+ * @param dissemination How membership and service updates spread between nodes.
+ * @param sync How nodes compare their member lists to recover missed updates.
  */
 @ConfigurationProperties(GossipDiscoveryProperties.PREFIX)
 public record GossipDiscoveryProperties(
@@ -126,7 +125,7 @@ public record GossipDiscoveryProperties(
         return new Binder(new MapConfigurationPropertySource(Map.of())).bindOrCreate("unset", type);
     }
 
-    /** Default timings. */
+    /** Sets of default timeouts and intervals for different kinds of network. */
     public enum Preset {
         /** {@code LOCAL} if the node listens on loopback, else {@code LAN}. */
         AUTO,
@@ -141,8 +140,8 @@ public record GossipDiscoveryProperties(
     /**
      * Address and port at which this node listens.
      *
-     * @param address IP address to listen on. 0.0.0.0 listens on all interfaces, '::' also on IPv6.
-     *     Beyond loopback, set 'security.key'.
+     * @param address IP address to listen on: 0.0.0.0 for all IPv4 interfaces, '::' to include
+     *     IPv6. For any address other than loopback, also set 'security.key'.
      * @param port Port for UDP and TCP. 0 is a random port. Default is the first free port from
      *     7946 to 7955.
      */
@@ -152,7 +151,7 @@ public record GossipDiscoveryProperties(
      * Address and port at which other nodes reach this one.
      *
      * @param address IP address at which other nodes and callers reach this application. Default is
-     *     the bound address. If the node listens on all interfaces, an address is chosen.
+     *     'bind.address', or an automatically detected address if that is a wildcard.
      * @param port Port at which other nodes reach this one, for example behind a port mapping.
      *     Default is the bound port.
      */
@@ -169,12 +168,12 @@ public record GossipDiscoveryProperties(
     /**
      * Encryption of the packets between nodes.
      *
-     * @param key Key that encrypts packets: 32 random bytes in base64, equal for all nodes. To
-     *     change it, list several. The node encrypts with the first one and accepts all.
-     * @param keyFile File with one key per line, instead of 'security.key'. The node reads it again
+     * @param key Encryption key shared by all nodes: 32 random bytes in base64. To rotate keys,
+     *     list several. The node encrypts with the first key and decrypts with any of them.
+     * @param keyFile File with one key per line, instead of 'security.key'. The file is reloaded
      *     when it changes.
-     * @param mode Whether the node may listen beyond loopback without a key. 'auto' refuses it,
-     *     'none' allows it.
+     * @param mode Whether a key is required to listen on a non-loopback address. 'auto' requires a
+     *     key, 'none' does not.
      */
     public record Security(
             @DefaultValue List<String> key,
@@ -184,7 +183,7 @@ public record GossipDiscoveryProperties(
             key = List.copyOf(key);
         }
 
-        /** Whether a key is set, which may still be invalid. */
+        /** Returns whether an encryption key or key file is set. Does not validate the key. */
         public boolean hasKey() {
             return !key.isEmpty() || StringUtils.hasText(keyFile);
         }
@@ -199,9 +198,9 @@ public record GossipDiscoveryProperties(
     /**
      * Time limits at shutdown.
      *
-     * @param drain Maximum time for which the web server accepts calls at shutdown, until callers
-     *     use other instances.
-     * @param grace Maximum time to leave the cluster.
+     * @param drain Maximum time to keep the web server open at shutdown while callers switch to
+     *     other instances.
+     * @param grace Maximum time to spend telling other nodes that this node is leaving.
      */
     public record Shutdown(
             @DefaultValue("2s") Duration drain, @DefaultValue("1s") Duration grace) {}
@@ -218,19 +217,19 @@ public record GossipDiscoveryProperties(
             @DefaultValue("5s") Duration ejectionTime, @DefaultValue("true") boolean resend) {}
 
     /**
-     * Probes, which find members that do not answer.
+     * Failure detection: each node regularly probes (pings) other members.
      *
      * @param interval Time between two probes. Each node probes one member at a time. Default is
      *     500 ms (local), 1 s (lan) or 3 s (wan).
      * @param timeout Maximum time to wait for the reply to one ping. Default is 150 ms (local), 200
      *     ms (lan) or 1 s (wan).
      * @param attempts Number of pings in one probe. Default is 3.
-     * @param helpers Number of members that ping the probed member too if it does not answer.
-     *     Default is 3.
+     * @param helpers Number of other members asked to ping a member that does not reply to this
+     *     node. Default is 3.
      * @param healthCeiling Maximum factor by which a slow node extends its own timeouts. 1 disables
      *     this. Default is 8.
-     * @param lifelines Number of idle connections to other nodes, which break at once when a
-     *     process ends. 0 disables them. Default is 3.
+     * @param lifelines Number of idle TCP connections kept open to other nodes. A broken connection
+     *     reveals a crashed process at once. 0 disables them. Default is 3.
      */
     public record Probe(
             @Nullable Duration interval,
@@ -241,21 +240,21 @@ public record GossipDiscoveryProperties(
             @Nullable Integer lifelines) {}
 
     /**
-     * Time that a suspected member has to answer before it is declared dead.
+     * A member that fails a probe is suspected, and is declared dead unless it replies in time.
      *
-     * @param minimum Time that a suspected member has to answer if other nodes suspect it too.
+     * @param minimum Time until an unresponsive member is declared dead if enough nodes suspect it.
      *     Default is 1.5 s (local), 2 s (lan) or 6 s (wan).
-     * @param maximumFactor Multiple of 'suspicion.minimum' that a suspected member has to answer if
-     *     only one node suspects it. Default is 3.
-     * @param confirmations Number of other nodes that must suspect a member until only
-     *     'suspicion.minimum' remains. Default is 3.
-     * @param frozenTimeout Time that a suspected member has to answer if its machine still accepts
-     *     connections, because its process may be paused. Callers avoid it meanwhile. Default is 30
-     *     s.
-     * @param isolationTimeout Time during which a node that gets no answer from any member declares
-     *     none of them dead. Default is 5 min.
-     * @param flapLimit Number of returns within about a minute after which callers avoid a member:
-     *     from the dead, or by a restart without leaving. 0 turns this off. Default is 3.
+     * @param maximumFactor Factor by which 'suspicion.minimum' is multiplied while only one node
+     *     suspects the member. Default is 3.
+     * @param confirmations Number of additional nodes that must suspect a member to shorten its
+     *     time to reply to 'suspicion.minimum'. Small clusters need fewer. Default is 3.
+     * @param frozenTimeout Time until a member that accepts connections but does not reply, such as
+     *     a paused process, is declared dead. Callers avoid it meanwhile. Default is 30 s.
+     * @param isolationTimeout How long a node stops declaring members dead when none of them
+     *     replies, since its own network may have failed. Default is 5 min.
+     * @param flapLimit Number of comebacks, each within a minute of the previous one, after which
+     *     callers avoid a member. A comeback is a return after being declared dead, or a restart
+     *     without leaving the cluster. 0 turns this off. Default is 3.
      */
     public record Suspicion(
             @Nullable Duration minimum,
@@ -266,19 +265,19 @@ public record GossipDiscoveryProperties(
             @Nullable Integer flapLimit) {}
 
     /**
-     * How news spreads between nodes.
+     * How membership and service updates spread between nodes.
      *
-     * @param fanOut Number of random members that get news in each round. Default is 3.
-     * @param eagerDelay Time during which news is collected before its first round. Default is 15
-     *     ms.
-     * @param interval Time between later rounds. Default is 100 ms.
-     * @param extraCopies Number of rounds in which a node repeats news, in addition to the
-     *     logarithm of the cluster size. Default is 3.
+     * @param fanOut Number of random members that a node contacts per gossip round. Default is 3.
+     * @param eagerDelay Time to wait before sending a new update, so that several updates can share
+     *     a packet. Default is 15 ms.
+     * @param interval Time between gossip rounds, in which a node sends updates. Default is 100 ms.
+     * @param extraCopies Number of times that a node sends each update in addition to ln(cluster
+     *     size). Counts double, except for suspicions and their refutations. Default is 3.
      * @param packetBytes Maximum size of a UDP packet in bytes. Default is 1,400.
-     * @param mode Whether nodes send news ('push'), ask for it ('pull') or both ('push-pull').
+     * @param mode Whether nodes send updates ('push'), ask for them ('pull') or both ('push-pull').
      *     Default is push-pull.
-     * @param bytesPerSecond Maximum number of bytes that a node sends per second. News waits beyond
-     *     it, probes do not. Default is 256,000.
+     * @param bytesPerSecond Maximum number of bytes that a node sends per second. At the limit,
+     *     updates are delayed but probes are still sent. Default is 256,000.
      */
     public record Dissemination(
             @Nullable Integer fanOut,
@@ -290,12 +289,12 @@ public record GossipDiscoveryProperties(
             @Nullable Integer bytesPerSecond) {}
 
     /**
-     * Repair of differences between the views of two nodes.
+     * How nodes compare their member lists to recover missed updates.
      *
-     * @param quiet Time without news after which two different views are compared. Default is 200
-     *     ms (local), 300 ms (lan) or 1 s (wan).
-     * @param interval Minimum time between two comparisons that one node starts. Default is 500 ms
-     *     (local), 1 s (lan) or 3 s (wan).
+     * @param quiet Time without updates that a node waits before reconciling its member list with a
+     *     peer whose list differs. Default is 200 ms (local), 300 ms (lan) or 1 s (wan).
+     * @param interval Minimum time between two member list comparisons started by the same node.
+     *     Default is 500 ms (local), 1 s (lan) or 3 s (wan).
      * @param joinInterval Time between two attempts to join through the seeds while a node has no
      *     peers. Default is 500 ms (local), 1 s (lan) or 3 s (wan).
      * @param rejoinInterval Time between two attempts to reach a seed or a dead member while a node

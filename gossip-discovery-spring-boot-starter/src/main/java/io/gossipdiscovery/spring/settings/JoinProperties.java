@@ -16,7 +16,7 @@ import java.time.Duration;
 public record JoinProperties(@DefaultValue("false") boolean required, @Nullable Duration timeout) {
     private static final Duration REQUIRED_TIMEOUT = Duration.ofSeconds(30);
 
-    /** Returns the timeout, or its default. */
+    /** Returns {@code join.timeout}. If unset, returns 30 s if joining is required, else zero. */
     public Duration waitingTime() {
         if (timeout != null) {
             return timeout;

@@ -13,8 +13,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     server.ssl.
  * @param port Port that callers use, for example behind a port mapping or without a web server.
  *     Default is the port of the web server.
- * @param healthGroup Health group of the actuator. While it is not healthy, other applications do
- *     not call this instance.
+ * @param healthGroup Name of an actuator health group. While the group is unhealthy, other
+ *     applications do not call this instance.
  */
 public record RegistrationProperties(
         @DefaultValue("true") boolean enabled,

@@ -17,7 +17,7 @@ import java.util.UUID;
 
 /**
  * Keeps each {@code @SpringBootTest} in its own cluster, so that tests do not join other
- * applications. If a cluster name is configured, no explicit setting is overridden.
+ * applications. A test that has a cluster name configured keeps all its explicit settings.
  */
 public final class TestIsolation implements EnvironmentPostProcessor, Ordered {
     /** Property that Spring Boot sets in the environment of every {@code @SpringBootTest}. */
@@ -37,8 +37,8 @@ public final class TestIsolation implements EnvironmentPostProcessor, Ordered {
     }
 
     /**
-     * If no cluster name is set, forces a random name, a loopback address and no seeds. Otherwise,
-     * if seeds are not set, defaults to no seeds and a random port. Idempotent.
+     * Keeps a test out of other clusters. Without a cluster name, forces a random name, loopback
+     * and no seeds. With a name but no seeds, defaults to no seeds and a random port. Idempotent.
      */
     public static void isolate(ConfigurableEnvironment environment) {
         MutablePropertySources sources = environment.getPropertySources();
