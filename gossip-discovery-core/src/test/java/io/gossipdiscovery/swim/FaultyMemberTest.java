@@ -57,6 +57,25 @@ class FaultyMemberTest {
         assertThat(cluster.nodesThatKnow(NEWCOMER)).isEqualTo(4);
     }
 
+    /** With metadata, they look like many nodes that start together. */
+    @Test
+    void inventedMembersWithMetadataHideNeitherACrashNorANewcomer() {
+        cluster.run(10); // so that all have probed each other
+        cluster.send(
+                FAULTY,
+                A,
+                IntStream.range(0, 1_000)
+                        .mapToObj(i -> TestNode.metadata(nodeId(1_000 + i, 100), 1, "invented"))
+                        .toList());
+        cluster.crash(D);
+        cluster.start(NEWCOMER, A);
+
+        cluster.run(20);
+
+        assertThat(cluster.nodesThatKnow(D)).isZero();
+        assertThat(cluster.nodesThatKnow(NEWCOMER)).isEqualTo(4);
+    }
+
     @Test
     void inventedMembersAreRemoved() {
         invent(1_000);
