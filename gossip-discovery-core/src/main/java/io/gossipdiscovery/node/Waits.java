@@ -8,10 +8,14 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Tracks the futures of pending {@link Node#awaitVisible} calls. Thread-safe. */
 final class Waits {
+    /** Longer timeouts are shortened to one day, so that the deadline cannot overflow. */
+    private static final long MAX_TIMEOUT_NANOS = TimeUnit.DAYS.toNanos(1);
+
     private final Map<Long, CompletableFuture<Visibility>> waiting = new ConcurrentHashMap<>();
     private final AtomicLong numbers = new AtomicLong();
     private final Swim swim;
@@ -27,10 +31,11 @@ final class Waits {
         if (!(fraction >= 0 && fraction <= 1)) {
             throw new IllegalArgumentException("fraction must be 0 to 1, but is " + fraction);
         }
+        long timeoutNanos = Math.min(TimeUnit.NANOSECONDS.convert(timeout), MAX_TIMEOUT_NANOS);
         long number = numbers.incrementAndGet();
         CompletableFuture<Visibility> wait = new CompletableFuture<>();
         waiting.put(number, wait);
-        driver.command(now -> swim.awaitVisible(now, number, fraction, timeout.toNanos()));
+        driver.command(now -> swim.awaitVisible(now, number, fraction, timeoutNanos));
         if (isClosed) {
             wait.cancel(false);
         }

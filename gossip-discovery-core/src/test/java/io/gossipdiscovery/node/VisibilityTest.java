@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 
@@ -33,6 +34,16 @@ class VisibilityTest {
         for (GossipDiscovery node : all) {
             awaitListed(node, "cart", "1");
         }
+    }
+
+    @Test
+    void theTimeoutMayBeEndless() {
+        GossipDiscovery[] all = three();
+        all[1].register(instance("cart", "1"));
+
+        assertThat(all[1].awaitVisible(1, ChronoUnit.FOREVER.getDuration()))
+                .succeedsWithin(LONG)
+                .isEqualTo(new Visibility(2, 2));
     }
 
     @Test
