@@ -280,7 +280,7 @@ public final class GossipTestCluster implements AutoCloseable {
             for (CatalogEntry listing : catalog.all(service)) {
                 String suspicion = listing.status() == MemberStatus.ALIVE ? "" : " (suspect)";
                 seen.put(
-                        listing.node().address() + " " + listing.instance().key() + suspicion,
+                        listing.node() + " " + listing.instance().key() + suspicion,
                         listing.instance());
             }
         }
@@ -288,7 +288,7 @@ public final class GossipTestCluster implements AutoCloseable {
     }
 
     private static String keyOf(GossipDiscovery node, Instance instance) {
-        return node.self().address() + " " + instance.key();
+        return node.self() + " " + instance.key();
     }
 
     private static Address address(int node) {

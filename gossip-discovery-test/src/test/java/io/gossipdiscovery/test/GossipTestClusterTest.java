@@ -10,6 +10,7 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
@@ -20,12 +21,18 @@ import java.util.stream.Stream;
 /** What tests may do to a cluster in memory, and what its nodes make of it. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class GossipTestClusterTest {
+
     private static final List<List<Instance>> OFFERED =
             List.of(List.of(stock(0)), List.of(stock(1)), List.of(stock(2)), List.of(stock(3)));
 
     private final GossipTestCluster cluster =
             GossipTestCluster.start(
                     new MemoryNetwork(), GossipConfig.local(), OFFERED, Stream::empty);
+
+    @BeforeAll
+    void awaitCluster() {
+        cluster.awaitConverged();
+    }
 
     @AfterEach
     void asAtFirst() {
@@ -64,10 +71,13 @@ class GossipTestClusterTest {
     void aRestartedNodeHasANewGeneration() {
         var former = cluster.node(3).self();
         cluster.restart(3);
+
         cluster.awaitConverged();
 
         assertThat(cluster.node(3).self().address()).isEqualTo(former.address());
         assertThat(cluster.node(3).self().generation()).isGreaterThan(former.generation());
+        assertThat(cluster.node(0).members())
+                .anyMatch(it -> it.id().equals(cluster.node(3).self()));
         assertThat(seenBy(cluster.node(0))).containsExactly("0", "1", "2", "3");
     }
 
