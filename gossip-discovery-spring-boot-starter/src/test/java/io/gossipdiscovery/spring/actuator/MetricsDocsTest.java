@@ -1,8 +1,10 @@
 package io.gossipdiscovery.spring.actuator;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.spring.Applications;
+import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -14,6 +16,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -24,6 +27,7 @@ import java.util.stream.Stream;
 
 /** Compares dashboard, alert rules and documentation with the metrics of a running application. */
 class MetricsDocsTest {
+    private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final Path DOCS = Path.of("../docs");
     private static final Path GUIDE = DOCS.resolve("guide/operate.md");
     private static final String DASHBOARD = "grafana-dashboard.json";
@@ -48,6 +52,8 @@ class MetricsDocsTest {
         ConfigurableApplicationContext shop =
                 APPLICATIONS.start(
                         "shop", "management.endpoints.web.exposure.include=metrics,prometheus");
+        GossipNode node = shop.getBean(GossipNode.class);
+        await().atMost(LIMIT).until(() -> !node.catalog().routable("shop").isEmpty());
         Applications.call(shop, "shop");
         scraped =
                 MetersTest.get(shop, "prometheus")

@@ -52,7 +52,8 @@ class SeedSourcesTest {
         context.getBean(Known.class).addresses.add(one.discovery().self().address());
 
         await().atMost(LIMIT).until(() -> two.discovery().members().size() == 2);
-        assertThat(output).containsOnlyOnce("Cannot look up seed nowhere: on purpose");
+        String warning = "Cannot look up seed nowhere: on purpose";
+        await().atMost(LIMIT).untilAsserted(() -> assertThat(output).containsOnlyOnce(warning));
         assertThat(context.getBean(GossipEndpoint.class).report(null, null).self().seeds())
                 .anySatisfy(seed -> assertThat(seed.failure()).isEqualTo("on purpose"))
                 .anySatisfy(

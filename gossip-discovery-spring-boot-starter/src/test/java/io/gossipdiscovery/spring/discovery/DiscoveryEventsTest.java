@@ -47,6 +47,7 @@ class DiscoveryEventsTest {
                         .seeds(single.node.discovery().self().address().toString());
         try (GossipDiscovery other = GossipDiscovery.start(config)) {
             await().atMost(LIMIT).until(() -> members().size() == 1);
+            await().atMost(LIMIT).until(() -> other.members().size() == 2);
             other.leave(LIMIT);
             await().atMost(LIMIT).until(() -> members().size() == 2);
         }
@@ -79,6 +80,7 @@ class DiscoveryEventsTest {
     void eachChangeHasAHeartbeatWithANewValue() {
         register(CART);
         await().atMost(LIMIT).until(() -> services().size() == 1);
+        awaitHeartbeat();
         int before = heartbeats().size();
         register(CART.withVersion("2"));
         await().atMost(LIMIT).until(() -> heartbeats().size() > before);
@@ -90,6 +92,7 @@ class DiscoveryEventsTest {
     void withoutAChangeThereIsNoEvent() {
         register(CART);
         await().atMost(LIMIT).until(() -> services().size() == 1);
+        awaitHeartbeat();
         int before = heartbeats().size();
 
         register(CART);
@@ -107,6 +110,11 @@ class DiscoveryEventsTest {
         register(CART);
 
         await().atMost(LIMIT).until(() -> services().size() == 2);
+    }
+
+    /** Waits for the heartbeat that follows the event of a changed service. */
+    private void awaitHeartbeat() {
+        await().atMost(LIMIT).until(() -> events.get(events.size() - 1) instanceof HeartbeatEvent);
     }
 
     private void receive(Object event) {

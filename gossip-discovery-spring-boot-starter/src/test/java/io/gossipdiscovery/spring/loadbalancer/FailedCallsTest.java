@@ -180,6 +180,8 @@ class FailedCallsTest {
 
     @Test
     void anEjectionChangesNothingForOtherApplications() {
+        GossipNode other = providers.get(1).node;
+        await().atMost(LIMIT).until(() -> other.catalog().routable(service).size() == 2);
         NodeId owner = providers.get(0).node.discovery().self();
         warmUp(once, Caller.REST_TEMPLATE);
 

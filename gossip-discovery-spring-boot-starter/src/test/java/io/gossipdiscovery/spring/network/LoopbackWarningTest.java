@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.spring.Settings;
 
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.logging.LogLevel;
+import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.mock.env.MockEnvironment;
@@ -18,6 +21,13 @@ class LoopbackWarningTest {
 
     private final MockEnvironment kubernetes =
             new MockEnvironment().withProperty("spring.main.cloud-platform", "kubernetes");
+
+    @BeforeEach
+    void enableWarnings() {
+        // Other tests may have changed the log level.
+        LoggingSystem.get(getClass().getClassLoader())
+                .setLogLevel(LoopbackWarning.class.getName(), LogLevel.WARN);
+    }
 
     @Test
     void theDefaultSettingsOnKubernetesLogAWarning(CapturedOutput output) {

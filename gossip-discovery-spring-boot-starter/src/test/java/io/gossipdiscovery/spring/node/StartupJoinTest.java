@@ -25,6 +25,7 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -107,9 +108,17 @@ class StartupJoinTest {
     void closingTheContextEndsTheWait() throws Exception {
         CompletableFuture<ConfigurableApplicationContext> run = run("join.timeout=10m");
 
+        await().atMost(LIMIT).until(StartupJoinTest::isWaitingForPeers);
         started.get(LIMIT.toSeconds(), TimeUnit.SECONDS).close();
 
         assertThat(run).succeedsWithin(LIMIT);
+    }
+
+    private static boolean isWaitingForPeers() {
+        return Thread.getAllStackTraces().values().stream()
+                .flatMap(Arrays::stream)
+                .filter(frame -> frame.getClassName().equals(StartupJoin.class.getName()))
+                .anyMatch(frame -> frame.getMethodName().equals("run"));
     }
 
     /**
