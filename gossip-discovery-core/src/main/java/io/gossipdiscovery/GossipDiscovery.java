@@ -99,7 +99,10 @@ public final class GossipDiscovery implements AutoCloseable {
         return node.view().catalog();
     }
 
-    /** Watches the catalog on the callback thread of this node. */
+    /**
+     * Calls the watcher with the current catalog of services, and again after each change. The
+     * watcher runs on this node's thread for application callbacks.
+     */
     public Subscription watch(Consumer<Catalog> watcher) {
         return watch(this::catalog, watcher, node.callbacks());
     }
@@ -144,7 +147,9 @@ public final class GossipDiscovery implements AutoCloseable {
         return node.services().remove(instance.key());
     }
 
-    /** Returns the instances of this node, in the order of their registration. */
+    /**
+     * Returns the service instances registered on this node, in the order of their registration.
+     */
     public List<Instance> registered() {
         return node.services().instances();
     }
@@ -195,9 +200,10 @@ public final class GossipDiscovery implements AutoCloseable {
     }
 
     /**
-     * Adds a custom value, such as a library version, for {@link #compareSettings} to compare.
+     * Adds a custom value, such as a library version, that {@link #compareSettings} compares across
+     * members.
      *
-     * @param name without spaces
+     * @param name identifies the value in the comparison; must not contain spaces
      */
     public void addFact(String name, String value) {
         node.facts().put(name, value);
@@ -271,7 +277,11 @@ public final class GossipDiscovery implements AutoCloseable {
         return node.explainSeeds();
     }
 
-    /** Returns the health score of this node: 0 is healthy, higher is worse (Lifeguard §IV-A). */
+    /**
+     * Returns how much this node doubts its own health: 0 is healthy, higher is worse. A node that
+     * misses many replies is probably slow itself, so a higher score makes it wait longer before it
+     * suspects others (Lifeguard §IV-A).
+     */
     public int localHealth() {
         return node.view().localHealth();
     }

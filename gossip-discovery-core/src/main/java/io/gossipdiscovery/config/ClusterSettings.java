@@ -22,11 +22,17 @@ public record ClusterSettings(
         SortedMap<String, String> common,
         List<Difference> differences) {
 
-    /** A setting for which {@code members} use {@code value}, while most use {@code common}. */
+    /**
+     * A setting on which some members differ from the rest of the cluster.
+     *
+     * @param value the value that the differing members use
+     * @param common the most widely used value
+     * @param members the members that use {@code value}
+     */
     public record Difference(String setting, String value, String common, List<String> members) {}
 
     /**
-     * Compares the settings of several members.
+     * Compares the settings of several members to find values that differ from the most common one.
      *
      * @param answers each member's settings as lines such as {@code probe.interval=1s}. Lines with
      *     a space before the first {@code =} are ignored

@@ -17,7 +17,10 @@ import javax.crypto.spec.SecretKeySpec;
  * packet. The id does not reveal the secret, so it may be logged.
  */
 public final class EncryptionKey {
-    /** Placeholder key, with id 0, that means "no encryption". */
+    /**
+     * Stands for "no encryption" in a list of keys, and has id 0. A node accepts unencrypted
+     * packets if its list contains this entry, and sends them if it is the first entry.
+     */
     public static final EncryptionKey PLAIN = new EncryptionKey(0, new byte[1]);
 
     /** The configuration value that selects {@link #PLAIN} (no encryption). */

@@ -40,7 +40,10 @@ public record KeyRing(List<EncryptionKey> keys) {
         return keys.get(0);
     }
 
-    /** Returns the last key in the list. Nodes compare last keys to track a key rotation. */
+    /**
+     * Returns the key at the end of the configured key list. Encrypted packets carry its id, so
+     * that during a key rotation a node can tell which peers do not have the updated list yet.
+     */
     EncryptionKey last() {
         return keys.get(keys.size() - 1);
     }

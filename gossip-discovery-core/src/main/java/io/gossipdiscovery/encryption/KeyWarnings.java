@@ -28,6 +28,9 @@ public final class KeyWarnings {
     private final Map<String, Warning> warnings = new ConcurrentHashMap<>();
 
     /**
+     * Creates a reporter that logs warnings about packets that do not match this node's encryption
+     * keys.
+     *
      * @param writer runs logging tasks off the event loop, because logging may block
      */
     public KeyWarnings(Logger log, Consumer<Runnable> writer) {

@@ -50,7 +50,10 @@ public final class PacketCipher {
     /** Packet numbers already received, by the sender's session id. Used to reject replays. */
     private final Map<Long, ReplayWindow> sessions = new RecentEntries<>();
 
-    /** Id of the last key in each peer's key list. Shows which peers lag in a key rotation. */
+    /**
+     * For each peer, the id of the key at the end of its configured key list, as stated in its
+     * packets. During a key rotation, this shows which peers do not have the updated list yet.
+     */
     private final Map<Address, Integer> lastKeys =
             Collections.synchronizedMap(new RecentEntries<>());
 
@@ -83,7 +86,11 @@ public final class PacketCipher {
         this.keys = keys;
     }
 
-    /** Returns whether the peer's key ring ends with the same key as this node's. Thread-safe. */
+    /**
+     * Returns whether the peer's list of keys is known to end with the same key as this node's. Key
+     * rotation starts by adding the new key at the end, so this shows whether the peer has it yet.
+     * Thread-safe.
+     */
     public boolean hasLastKey(Address node) {
         return lastKeys.getOrDefault(node, -1) == keys.last().mark();
     }
@@ -231,7 +238,11 @@ public final class PacketCipher {
     private static final class RecentEntries<K, V> extends LinkedHashMap<K, V> {
         private static final long serialVersionUID = 1L;
 
-        /** Maximum number of entries. Evicting a sender's entry allows replays of its packets. */
+        /**
+         * Maximum number of entries, which bounds the memory used. Once the entry for a sender is
+         * evicted, this node can no longer detect that an earlier packet of that sender is being
+         * replayed.
+         */
         private static final int CAPACITY = 1 << 17;
 
         RecentEntries() {

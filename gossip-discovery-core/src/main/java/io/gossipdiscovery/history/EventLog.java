@@ -15,6 +15,8 @@ public final class EventLog implements Consumer<ClusterEvent> {
     private final Consumer<Runnable> writer;
 
     /**
+     * Creates an event consumer that writes cluster events to the given logger.
+     *
      * @param writer runs logging tasks off the event loop, because logging may block
      */
     public EventLog(Logger log, Consumer<Runnable> writer) {

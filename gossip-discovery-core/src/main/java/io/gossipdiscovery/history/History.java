@@ -42,7 +42,10 @@ public final class History implements SwimListener {
     /** Minimum time between two history entries for published events with the same name. */
     private static final Duration PUBLISHED_INTERVAL = Duration.ofMinutes(10);
 
-    /** Maximum number of distinct application event names recorded in ten minutes. */
+    /**
+     * The event log notes each application event name at most once in ten minutes. It notes at most
+     * this many names in that time, so that they do not crowd out other entries.
+     */
     private static final int MAX_PUBLISHED = 32;
 
     /** How long a peer's member list must differ from this node's before an event is recorded. */

@@ -42,7 +42,11 @@ final class MemberHistory {
     @Nullable Instant lastReply;
     @Nullable Member latest;
 
-    /** The member's last state that listed services. Used to name the member in events. */
+    /**
+     * The latest snapshot of the member that had service instances, or its first snapshot if none
+     * had any. A member is named after its first instance, so this lets events name it after its
+     * instances are gone.
+     */
     @Nullable Member named;
 
     MemberHistory(History history) {
@@ -136,6 +140,9 @@ final class MemberHistory {
     }
 
     /**
+     * Returns the status details to record after a member has changed, such as since when it has
+     * had its status.
+     *
      * @param before previous state of the member, or null if it is new or has restarted
      */
     private Status nextStatus(@Nullable Member before, Member after, Instant now) {

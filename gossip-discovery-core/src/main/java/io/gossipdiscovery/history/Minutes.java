@@ -36,6 +36,8 @@ final class Minutes {
     private int failed;
 
     /**
+     * Starts to collect health, probe and traffic statistics for each minute.
+     *
      * @param bytes returns the number of bytes that the node has sent and received so far
      */
     Minutes(LongSupplier nanoTime, LongSupplier bytes) {

@@ -51,7 +51,10 @@ final class RejectedSenders {
     }
 
     /**
-     * @param anyPort the sender's address with the port set to 1, so all ports share one entry
+     * Key that groups dropped packets by the sending host and the reason for dropping them.
+     *
+     * @param anyPort the sender's address with the port set to 1, so that all ports of a host share
+     *     one entry
      */
     private record Sender(Address anyPort, Rejection reason) {}
 }

@@ -65,7 +65,7 @@ public record Explanation(
 
     /** The type of an entry in a member's history. */
     public enum Kind {
-        /** The first status that this node received about the member was not {@code ALIVE}. */
+        /** The member was already suspect, dead or had left when this node first learned of it. */
         FOUND,
         /** The member replied to a probe, after it was suspected or had not replied. */
         REPLY,
@@ -108,6 +108,8 @@ public record Explanation(
     /**
      * Result of a probe sent by this node. Members are identified by {@link Member#name}.
      *
+     * @param millis how long the probe took
+     * @param attempts how many times this node tried to ping the target
      * @param path how the reply came, or null if there was none
      * @param helpers members that probed the target indirectly and also got no reply
      * @param missingHelpers members that did not answer the request for an indirect probe

@@ -25,7 +25,7 @@ public final class Limits {
     /** Maximum size of the metadata of an instance, and of the labels of a node, in UTF-8 bytes. */
     public static final int METADATA_BYTES = 4096;
 
-    /** Maximum number of instances of one node. */
+    /** Maximum number of service instances that one node can register. */
     public static final int INSTANCES = 256;
 
     /** Maximum size of everything that a node announces, in bytes. */
@@ -47,7 +47,12 @@ public final class Limits {
         check("payload of '" + name + "'", payload.length, "bytes", PAYLOAD_BYTES);
     }
 
-    /** Returns the text. Throws if it is blank, too long or contains control characters. */
+    /**
+     * Validates a name and returns it unchanged. Throws if it is null, blank, too long or contains
+     * control characters.
+     *
+     * @param what describes the name in the error message
+     */
     static String checkName(String what, @Nullable String text) {
         if (text == null || text.isBlank()) {
             throw new IllegalArgumentException(what + " must not be empty");

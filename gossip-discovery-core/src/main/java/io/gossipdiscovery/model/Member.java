@@ -21,7 +21,10 @@ public record Member(
         boolean isFlapping,
         boolean isAvoided) {
 
-    /** Creates a member with {@code isAvoided} set for every status except ALIVE. */
+    /**
+     * Creates a member whose status alone decides whether callers should prefer other members:
+     * {@code isAvoided} is true unless the status is ALIVE, and {@code isFlapping} is false.
+     */
     public Member(
             NodeId id, MemberStatus status, long incarnation, Optional<NodeMetadata> metadata) {
         this(id, status, incarnation, metadata, false, status != MemberStatus.ALIVE);

@@ -87,7 +87,10 @@ final class BindAddress {
         return advertised.withPort(bind.advertisedPort() != 0 ? bind.advertisedPort() : boundPort);
     }
 
-    /** Returns whether the bind address is a wildcard or has the IP version of {@code other}. */
+    /**
+     * Returns whether this node should try to reach {@code other} from its bind address. That is
+     * the case if both have the same IP version, or if the bind address is a wildcard.
+     */
     boolean reaches(Address other) {
         return address.isWildcard() || other.isV4() == address.isV4();
     }

@@ -25,7 +25,9 @@ public final class LocalServices {
     private volatile Map<Instance.Key, Instance> byKey = Map.of();
 
     /**
-     * @param isActive whether this node is a member that has not begun to leave
+     * Creates the registry of the service instances that this node offers.
+     *
+     * @param isActive tells whether this node is a cluster member that has not begun to leave
      */
     LocalServices(
             SortedMap<String, String> labels,

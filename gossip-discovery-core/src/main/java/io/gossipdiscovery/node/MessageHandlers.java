@@ -134,7 +134,13 @@ final class MessageHandlers implements SwimListener {
         return openQuestions.size();
     }
 
-    /** Tracks an outgoing request. The future completes when all recipients answer or time out. */
+    /**
+     * Prepares to receive the answers to a request of this node. The future completes when the
+     * protocol calls {@link #questionEnded}.
+     *
+     * @param sequence the number that identifies the request
+     * @param onAnswer called for each answer when it arrives
+     */
     CompletableFuture<Answers> expectAnswers(long sequence, BiConsumer<NodeId, byte[]> onAnswer) {
         CompletableFuture<Answers> result = new CompletableFuture<>();
         openQuestions.put(sequence, new OpenQuestion(onAnswer, new LinkedHashMap<>(), result));
@@ -168,7 +174,10 @@ final class MessageHandlers implements SwimListener {
         return waitingBytes.get() > MAX_WAITING_BYTES;
     }
 
-    /** Queues an application callback, and counts its message toward the memory limit. */
+    /**
+     * Queues an application callback for a received message. Until the callback starts, the size of
+     * the message counts toward the memory limit for waiting messages.
+     */
     private void run(int payloadBytes, Runnable code) {
         long bytes = MESSAGE_BYTES + payloadBytes;
         waitingBytes.addAndGet(bytes);

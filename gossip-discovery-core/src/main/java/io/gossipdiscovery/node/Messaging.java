@@ -48,7 +48,10 @@ public final class Messaging {
      */
     static final long BYTES_PER_SECOND = 8L << 20;
 
-    /** The rate limit counts each published event once per peer, but at least this many times. */
+    /**
+     * An event is sent to every peer, so the rate limit for publishing counts its size once per
+     * peer. A node with fewer peers than this is treated as if it had this many.
+     */
     private static final int MIN_MEMBERS = 8;
 
     /** Per-event overhead that the rate limit adds to the payload size. */

@@ -187,7 +187,10 @@ public final class Node implements ProtocolDriver.Owner {
         return messaging;
     }
 
-    /** Returns the mutable map of custom values that {@link #compareSettings} also compares. */
+    /**
+     * Returns the mutable map of custom values, by name, that should be equal on all nodes. {@link
+     * #compareSettings} compares them along with the settings.
+     */
     public Map<String, String> facts() {
         return facts;
     }

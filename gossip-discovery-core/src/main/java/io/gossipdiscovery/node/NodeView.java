@@ -32,7 +32,9 @@ public final class NodeView implements SwimListener {
     private volatile List<Member> members = List.of();
     private volatile Catalog catalog = Catalog.EMPTY;
 
-    /** The member list from which the catalog was built. Used to rebuild the catalog lazily. */
+    /**
+     * The member list that the catalog reflects. If {@link #members} differs, the catalog is stale.
+     */
     private volatile List<Member> listed = members;
 
     private volatile int peers;
@@ -41,7 +43,11 @@ public final class NodeView implements SwimListener {
     private boolean isChanged = true;
     private boolean isRejoining;
 
-    /** Creates a view without members. The background executor notifies the watchers. */
+    /**
+     * Creates a view that is empty until the first {@link #publish}.
+     *
+     * @param background notifies the application's watchers when members or services change
+     */
     NodeView(NodeId self, Executor background) {
         this.self = self;
         this.background = background;
@@ -127,7 +133,11 @@ public final class NodeView implements SwimListener {
         isChanged = true;
     }
 
-    /** Suspends updates to the members and catalog while this node rejoins the cluster. */
+    /**
+     * While this node rejoins the cluster after a long process pause, its member list is
+     * incomplete. The application therefore keeps seeing the previous members and catalog until the
+     * rejoin ends.
+     */
     @Override
     public void rejoinChanged(boolean isRejoining) {
         this.isRejoining = isRejoining;

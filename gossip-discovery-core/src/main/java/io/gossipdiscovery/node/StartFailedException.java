@@ -19,7 +19,10 @@ public final class StartFailedException extends RuntimeException {
     private final Reason reason;
 
     /**
+     * Creates an exception with a formatted message.
+     *
      * @param message a format for {@link String#format}
+     * @param arguments the values to insert into the message
      */
     StartFailedException(
             Reason reason,

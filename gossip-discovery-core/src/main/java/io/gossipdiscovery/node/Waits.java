@@ -42,7 +42,12 @@ final class Waits {
         return wait.whenComplete((reached, e) -> waiting.remove(number));
     }
 
-    /** Completes the {@code awaitVisible} future with this number. Called on the event loop. */
+    /**
+     * Completes the future of a pending {@link Node#awaitVisible} call. Called on the event loop.
+     *
+     * @param number identifies the call
+     * @param reached how many members have received this node's metadata
+     */
     void visibilityReached(long number, Visibility reached) {
         CompletableFuture<Visibility> wait = waiting.get(number);
         if (wait != null) {

@@ -32,8 +32,9 @@ final class Warnings implements SwimListener {
     private static final int MAX_REPLIES = 10;
 
     /**
-     * How long an instance is considered unreachable after a report. Repeated reports restart this
-     * period, but are not logged.
+     * Other nodes can report that they cannot connect to an instance of this node. The instance
+     * then counts as unreachable for this long. Repeated reports restart this period, but are not
+     * logged.
      */
     private static final Duration REMEMBERED = Duration.ofMinutes(10);
 

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /** A seed of the form {@code host:port}, with an IP address or a name as the host. */
 record HostSeed(String host, int port) implements SeedSource {
-    /** Length and characters that are allowed in a host name. */
+    /** Regular expression for a host name. It checks only the length and the allowed characters. */
     static final String NAME = "[\\p{L}\\p{N}._-]{1,253}";
 
     private static final Pattern FORM = Pattern.compile("(" + NAME + "|\\[.+]):(\\d{1,5})");

@@ -21,7 +21,10 @@ public final class Seeds implements SeedSource {
 
     private final List<Source> sources;
 
-    /** Combines the sources. Logs and {@link #answers} name each by its {@code toString}. */
+    /**
+     * Combines several sources of seed addresses. Log messages and {@link #answers} identify each
+     * source by its {@code toString} value.
+     */
     public Seeds(List<? extends SeedSource> sources) {
         this.sources = sources.stream().map(Source::new).toList();
     }

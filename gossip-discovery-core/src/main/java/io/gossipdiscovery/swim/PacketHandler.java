@@ -31,7 +31,10 @@ import java.util.function.Function;
 
 /** Handles a packet in three steps: read it, merge its rumors, answer its message. */
 final class PacketHandler {
-    /** Rumors from a packet with more than this many are merged but not gossiped further. */
+    /**
+     * If a packet contains more than this many rumors, this node applies them to its member list
+     * but does not pass them on to other nodes.
+     */
     static final int MAX_GOSSIPED_RUMORS = 80;
 
     private final SwimContext context;
@@ -129,7 +132,12 @@ final class PacketHandler {
         }
     }
 
-    /** Returns the packets that answer a read-only client; none if the request is invalid. */
+    /**
+     * Answers a read-only client, which queries the cluster without joining it. Returns the reply
+     * packets, or an empty list if the request is invalid.
+     *
+     * @param history returns what happened to the member at an address, one line for each event
+     */
     List<ByteBuffer> answerReader(
             Address from, ByteBuffer bytes, Function<Address, List<String>> history) {
         try {
@@ -145,7 +153,10 @@ final class PacketHandler {
         }
     }
 
-    /** Replies to the packet's message if needed, and passes it to each protocol component. */
+    /**
+     * Replies to a ping or a request for gossip. Then passes the packet to the failure detector,
+     * the sync and the application messages, which each handle their own message types.
+     */
     void answer(Packet packet) {
         recordArrival(packet);
         Message message = packet.message();
@@ -178,8 +189,8 @@ final class PacketHandler {
     }
 
     /**
-     * Probes the sender of a UDP-only sync request if that sender has never answered a probe. Such
-     * requests are ignored until the sender answers.
+     * Probes a member that asks for a sync reply by UDP but has never answered a probe. Its address
+     * could be forged, so it gets no large UDP reply until it has answered.
      */
     private void probeIfUnproven(Packet packet, Message.SyncRequest request) {
         MemberState asker = members.getLive(packet.sender());

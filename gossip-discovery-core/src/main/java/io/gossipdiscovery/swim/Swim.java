@@ -43,7 +43,11 @@ public final class Swim {
     /** If a timer is late by more than this, the process was paused. */
     static final long PAUSE_THRESHOLD_NANOS = 250_000_000L;
 
-    /** Maximum time to rejoin after a process pause. Applications keep old members meanwhile. */
+    /**
+     * After a long process pause, this node forgets all members and joins again. The application
+     * still sees the members from before the pause until the rejoin is complete, but at most for
+     * this time.
+     */
     private static final long MAX_REJOIN_NANOS = 60_000_000_000L;
 
     private final SwimContext context;
@@ -56,7 +60,10 @@ public final class Swim {
     private final PacketHandler packetHandler;
     private final PacketSender sender;
 
-    /** True after a long process pause, until the member list matches a peer's or time is up. */
+    /**
+     * Whether this node is joining again because a long process pause made its member list
+     * outdated. Rejoining ends when the list matches a peer's, or after {@link #MAX_REJOIN_NANOS}.
+     */
     private boolean isRejoining;
 
     private long rejoinNanos;
@@ -172,7 +179,10 @@ public final class Swim {
         applyMemberChanges();
     }
 
-    /** Call this when another node refused a TCP connection, but not after a timeout. */
+    /**
+     * Reports that another node refused a TCP connection, which suggests that its process has
+     * ended. Do not call this for a connection attempt that timed out.
+     */
     public void tcpRefused(long nowNanos, Address to) {
         setTime(nowNanos);
         failureDetector.tcpRefused(to);
@@ -244,17 +254,20 @@ public final class Swim {
     }
 
     /**
-     * Sends a question to members. Calls {@link SwimListener#answerReceived} for each answer, and
-     * then {@link SwimListener#questionEnded}.
+     * Sends an application's request (a question) to the given members. Calls {@link
+     * SwimListener#answerReceived} for each answer, and then {@link SwimListener#questionEnded}.
      *
-     * @param question its sequence number must be unique on this node
+     * @param question the request, whose sequence number must be unique on this node
      */
     public void ask(long nowNanos, Message.Question question, List<NodeId> to, long timeoutNanos) {
         setTime(nowNanos);
         applicationMessages.questions().ask(question, to, timeoutNanos);
     }
 
-    /** Answers a question that {@link SwimListener#questionReceived} has reported. */
+    /**
+     * Sends the application's answer to the node that asked a question (an application request that
+     * expects an answer). Call it after {@link SwimListener#questionReceived}.
+     */
     public void answer(long nowNanos, NodeId asker, Message.Answer answer) {
         setTime(nowNanos);
         applicationMessages.questions().answer(asker, answer);

@@ -57,6 +57,9 @@ public final class EventLoopThread implements Executor, AutoCloseable {
     private volatile @Nullable Thread thread;
 
     /**
+     * Creates an event loop with the given socket factory, which tests replace to simulate
+     * failures.
+     *
      * @param sockets creates the sockets that connect to other nodes
      */
     EventLoopThread(ChannelFactory<SocketChannel> sockets) {

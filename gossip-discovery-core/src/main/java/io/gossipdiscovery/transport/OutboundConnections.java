@@ -172,7 +172,12 @@ final class OutboundConnections {
         }
     }
 
-    /** Returns the preamble, the length of the packet and a copy of the packet. */
+    /**
+     * Returns the bytes to write to a TCP connection: the preamble, the length of the packet and a
+     * copy of the packet.
+     *
+     * @param preamble magic number that tells the receiver which kind of connection this is
+     */
     private static byte[] frame(int preamble, ByteBuffer packet) {
         return ByteBuffer.allocate(TcpTransport.HEADER_BYTES + packet.remaining())
                 .putInt(preamble)

@@ -31,7 +31,10 @@ public final class ProtocolDriver implements TransportListener {
         /** Called after all input of one event loop iteration has been handled. */
         void turnEnded();
 
-        /** Called when the protocol or the {@link #turnEnded} callback throws an exception. */
+        /**
+         * Called when the protocol throws an exception, or when {@link #turnEnded}, the callback
+         * after each batch of work, does. The protocol keeps running.
+         */
         void failed(Throwable e);
 
         /** A TCP connection that this node opened was accepted or refused. */
@@ -41,16 +44,25 @@ public final class ProtocolDriver implements TransportListener {
         List<String> historyOf(Address member);
     }
 
-    /** Timer delay at which the driver assumes a process pause and reads queued packets first. */
+    /**
+     * If a timer fires at least this late, the process was probably paused. The driver then reads
+     * the queued packets before it runs timers, so that replies which have already arrived do not
+     * count as missing.
+     */
     private static final long LATE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     /**
-     * Overdue timers run after this many consecutive event loop iterations without a packet. This
-     * leaves time for a waiting TCP packet, which takes two iterations to accept and read.
+     * When timers are overdue, waiting packets are read first, so that a probe does not time out
+     * while its reply is unread. The timers run after this many event loop iterations in a row
+     * without a packet. Accepting and reading a TCP packet takes two iterations.
      */
     private static final int EMPTY_TURNS = 3;
 
-    /** Maximum event loop iterations spent reading queued packets before overdue timers run. */
+    /**
+     * When timers are overdue, waiting packets are read first, because they may contain replies
+     * that would otherwise time out. This is the maximum number of event loop iterations spent on
+     * that.
+     */
     private static final int MAX_READING_TURNS = 128;
 
     /** Minimum wake-up delay after an exception, so repeated failures cannot cause a busy loop. */

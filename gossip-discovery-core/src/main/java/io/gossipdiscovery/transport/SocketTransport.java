@@ -46,7 +46,10 @@ public final class SocketTransport implements Transport {
     private static final WriteBufferWaterMark WAITING_BYTES =
             new WriteBufferWaterMark(256 * 1024, 512 * 1024);
 
-    /** Placeholder for reporting a packet with source port 0, which {@link Address} rejects. */
+    /**
+     * A packet with source port 0 is reported as rejected, but an {@link Address} cannot hold port
+     * 0. The report uses this port for the sender instead.
+     */
     private static final int DISCARD_PORT = 9;
 
     private final Channel udp;

@@ -29,13 +29,22 @@ import java.util.Set;
  * <p>Frame format: a 4-byte magic number (the preamble), a 4-byte length, then the packet.
  */
 final class TcpTransport {
-    /** Magic number {@code GDS1}: the connection closes after one packet. */
+    /**
+     * The first four bytes ({@code GDS1}) sent on an ordinary connection. They tell the receiver
+     * that the connection carries one packet and then closes.
+     */
     static final int PREAMBLE = 0x47445331;
 
-    /** Magic number {@code GDL1}: the connection stays open so its opener can detect a crash. */
+    /**
+     * The first four bytes ({@code GDL1}) of a lifeline, a TCP connection that stays open. If it
+     * breaks, the node that opened it learns at once that the peer may have crashed.
+     */
     static final int LIFELINE_PREAMBLE = 0x47444c31;
 
-    /** Magic number {@code GDV1}: a read-only client expects a reply on this connection. */
+    /**
+     * The first four bytes ({@code GDV1}) sent by a client that only reads the cluster state and is
+     * not a member. They tell this node to reply on the same connection.
+     */
     static final int READER_PREAMBLE = 0x47445631;
 
     /** Size of the TCP frame header: a 4-byte magic number and a 4-byte packet length. */
@@ -145,7 +154,10 @@ final class TcpTransport {
         return inbound.add(connection);
     }
 
-    /** Marks a connection as most recently active, so it is evicted last. */
+    /**
+     * Records that a connection received data. When connections must be closed to make room, the
+     * most recently active one is closed last.
+     */
     void dataReceived(InboundConnection connection) {
         if (inbound.remove(connection)) {
             inbound.add(connection);
@@ -156,7 +168,10 @@ final class TcpTransport {
         inbound.remove(connection);
     }
 
-    /** Admits an idle connection that a peer uses to detect crashes. Returns false at the limit. */
+    /**
+     * Admits an idle connection that a peer keeps open to notice at once if this process crashes.
+     * Returns false if this node already has the maximum number of such connections.
+     */
     boolean acquireLifeline(Channel channel) {
         if (inboundLifelines >= limits.lifelines()) {
             return false;

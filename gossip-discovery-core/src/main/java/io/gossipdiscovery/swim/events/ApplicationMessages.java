@@ -8,7 +8,10 @@ import io.gossipdiscovery.swim.message.Message;
 import io.gossipdiscovery.swim.message.Packet;
 import io.gossipdiscovery.swim.runtime.SwimContext;
 
-/** Events, questions and answers of the applications in this cluster. */
+/**
+ * Handles the messages that applications send each other through the cluster: one-way events, and
+ * requests (called questions) to which members send answers.
+ */
 public final class ApplicationMessages {
     private final SwimContext context;
     private final MemberList members;
@@ -39,7 +42,10 @@ public final class ApplicationMessages {
         receiver.memberChanged(change);
     }
 
-    /** Handles event, question and answer messages. Ignores all other types. */
+    /**
+     * Handles the messages that applications exchange: published events, requests (called
+     * questions) and their answers. Ignores all other message types.
+     */
     public void handle(Packet packet) {
         Message message = packet.message();
         if (message instanceof Message.Events events) {

@@ -22,10 +22,16 @@ import java.util.concurrent.TimeUnit;
  * publishes a {@link Message.PublisherEnded}, so that they can detect the loss.
  */
 final class EventReceiver {
-    /** Maximum number of publishers that this node remembers, including those that have ended. */
+    /**
+     * Maximum number of publishing nodes, running or stopped, for which this node tracks the events
+     * it has received. Above it, the least recently used entry is dropped.
+     */
     static final int MAX_PUBLISHERS = MemberList.CAPACITY;
 
-    /** Minimum delay before announcing the last event number of a publisher that stopped. */
+    /**
+     * When a publisher stops, this node announces the number of its last event, so that other nodes
+     * notice if they missed any. This is the minimum of the random delay before that announcement.
+     */
     private static final long MIN_DELAY_NANOS = 1_000_000_000L;
 
     private static final long MAX_DELAY_NANOS = 3_000_000_000L;
@@ -116,7 +122,11 @@ final class EventReceiver {
         }
     }
 
-    /** If a publisher died, left or restarted, schedules announcing its last event number. */
+    /**
+     * When a member that published events dies, leaves or restarts, others may have missed its last
+     * events. This method schedules an announcement of the last event number received from it, so
+     * that they can detect the loss.
+     */
     void memberChanged(MemberChange change) {
         Member before = change.before();
         Member after = change.after();
@@ -140,19 +150,31 @@ final class EventReceiver {
                 new Message.PublisherEnded(ended, feed.reported, ageMillis(feed.receivedNanos)));
     }
 
-    /** Returns the milliseconds since {@code sinceNanos}. For 0, this is the node's uptime. */
+    /**
+     * Returns the milliseconds that have passed since the given time.
+     *
+     * @param sinceNanos a time measured from this node's start, so passing 0 returns the node's
+     *     uptime
+     */
     private long ageMillis(long sinceNanos) {
         return TimeUnit.NANOSECONDS.toMillis(context.timers().elapsedNanos() - sinceNanos);
     }
 
-    /** Receive state for the events of one publisher. */
+    /**
+     * Tracks which events this node has received from one publisher, so that it can deliver them in
+     * order and detect lost ones.
+     */
     private static final class Feed {
         /** Number of the next event that this node needs. */
         private long next;
 
         private long receivedNanos;
 
-        /** Highest event number announced in a {@link Message.PublisherEnded}. */
+        /**
+         * When a publisher stops, its receivers announce its last event number in a {@link
+         * Message.PublisherEnded}. This is the highest number announced so far, kept to avoid
+         * repeating an announcement.
+         */
         private long reported;
 
         private Feed(long next) {

@@ -13,17 +13,23 @@ final class OwnEvents {
     /** Maximum memory for events. If they need more, the oldest are dropped. */
     static final int MAX_BYTES = 4 << 20;
 
-    /** Memory for an event, not counting its content. */
+    /** Estimated heap bytes needed to store one event, excluding its content. */
     private static final int ENTRY_BYTES = 100;
 
     private final TreeMap<Long, Entry> entries = new TreeMap<>();
     private long latest;
     private long bytes;
 
-    /** Publication time of the most recently dropped event. */
+    /**
+     * When the most recently dropped event was published. Used to tell whether all events published
+     * since a given time are still stored for resending.
+     */
     private long droppedNanos = Timers.NEVER;
 
-    /** Adds an event and returns its number. */
+    /**
+     * Stores an event that this node publishes, so that it can be sent and resent. Returns its
+     * sequence number. Drops the oldest events if the memory limit is exceeded.
+     */
     long add(Message.EventItem item, long nowNanos) {
         Entry entry = new Entry(item, EventCodec.maxBytes(item), nowNanos);
         entries.put(++latest, entry);
@@ -53,8 +59,9 @@ final class OwnEvents {
     }
 
     /**
-     * Returns the number of the first event published since {@code nanos}. Returns 1 if that event
-     * may have been dropped.
+     * Returns the number of the first event published at or after {@code nanos}, which is where
+     * delivery to a new member starts. If that event has already been dropped, its number is
+     * unknown, so this returns 1, the lowest event number.
      */
     long firstSince(long nanos) {
         if (droppedNanos >= nanos) {

@@ -223,13 +223,22 @@ final class Publisher {
         /** Number of confirmation requests sent since the member last confirmed an event. */
         private int polls;
 
-        /** When to poll the member if no confirmation has arrived. */
+        /**
+         * When to ask the member which events it has received, if it has not confirmed them by
+         * then.
+         */
         private long pollNanos;
 
-        /** Whether the last reply came by TCP. */
+        /**
+         * Whether the member's last reply came by TCP. If so, events are sent to it by TCP too, as
+         * UDP may be blocked.
+         */
         private boolean usesTcp;
 
-        /** Whether this node waits for a reply of the member. */
+        /**
+         * Whether this node is waiting for the member to confirm the events sent to it, or for its
+         * first reply, which determines the first event to send.
+         */
         private boolean isWaiting() {
             return start == 0 || sent >= next;
         }

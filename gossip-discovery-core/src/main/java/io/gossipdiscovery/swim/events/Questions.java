@@ -21,19 +21,29 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 
-/** Asks members questions until they answer, and answers the questions of others. */
+/**
+ * Carries requests (called questions) and their answers between applications. Resends each question
+ * of this node until all recipients have answered or it times out. Passes incoming questions to the
+ * local application and sends its answers back.
+ */
 public final class Questions {
     /** Maximum number of packets sent in one burst, to avoid overflowing the socket buffer. */
     private static final int PACKETS_PER_ROUND = 64;
 
     private static final long ROUND_NANOS = 1_000_000;
 
-    /** Delay before an unanswered question is resent. Doubles with each retry. */
+    /**
+     * Delay before an application's request (question) is resent to the members that have not
+     * answered. It doubles with each retry, up to a limit.
+     */
     private static final long RETRY_NANOS = 200_000_000;
 
     private static final int MAX_BACKOFF = 4;
 
-    /** Maximum number of received questions that are remembered, so that none is handled twice. */
+    /**
+     * A node resends a question (an application request) until it is answered, so duplicates can
+     * arrive. This node remembers up to this many received questions to avoid handling one twice.
+     */
     static final int MAX_RECEIVED = 256;
 
     private final SwimContext context;
@@ -58,7 +68,10 @@ public final class Questions {
         round(asking);
     }
 
-    /** Asks the members that have not answered. */
+    /**
+     * Sends an application's request to the next batch of members that have not answered it, and
+     * schedules the following batch. Ends the request once no answer is missing or its time is up.
+     */
     private void round(Asked asking) {
         long leftNanos = asking.endNanos - context.now();
         if (asking.missing.isEmpty() || leftNanos <= 0) {
@@ -135,7 +148,10 @@ public final class Questions {
         sender.sendAlone(isTcp || isLarge ? TransportKind.TCP : TransportKind.UDP, to, message);
     }
 
-    /** A question that this node has sent, and the members that have yet to answer. */
+    /**
+     * A request that this node has sent for its application, and the members that have yet to
+     * answer it.
+     */
     private static final class Asked {
         private final Message.Question question;
         private final Set<NodeId> missing;
@@ -152,6 +168,9 @@ public final class Questions {
         }
     }
 
-    /** Identifies a question of another node. */
+    /**
+     * Identifies a request (question) from another node's application, so that a resent request is
+     * not handled twice.
+     */
     private record Received(NodeId asker, long sequence) {}
 }

@@ -1,4 +1,7 @@
-/** Events and questions that applications send each other. */
+/**
+ * Messages that applications send each other: one-way events, and requests (called questions) to
+ * which members send answers.
+ */
 @NullMarked
 package io.gossipdiscovery.swim.events;
 

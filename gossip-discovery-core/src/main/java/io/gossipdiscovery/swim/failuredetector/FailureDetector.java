@@ -27,18 +27,23 @@ public final class FailureDetector {
     static final int VERIFIERS = 10;
 
     /**
-     * Number of probes per interval while this node seems cut off or may list members that do not
-     * exist. More probes find a reachable member, or remove the nonexistent ones, sooner.
+     * Number of probes per interval, instead of one, while this node gets no replies or may have
+     * learned of made-up members from a faulty peer. More probes find a reachable member, or expose
+     * the made-up ones, sooner.
      */
     private static final int SEARCH_PROBES = 8;
 
     /**
-     * Extra probes per interval while the member list may contain nodes that do not exist. These
-     * probes go to members that have answered before, so real failures are still detected in time.
+     * A faulty node can gossip made-up members, and probing those delays the detection of real
+     * failures. While this seems to be happening, this many extra probes per interval go to members
+     * that have answered before.
      */
     private static final int PROVEN_PROBES = 3;
 
-    /** Number of members to which an unconfirmed, unrefuted suspicion is resent. */
+    /**
+     * If no node confirms or refutes a suspicion, the rumor may have been lost. It is then sent
+     * again to this many random members.
+     */
     private static final int REPEAT_RECEIVERS = 8;
 
     /** Average number of nodes in a large cluster that probe a suspect when its timeout expires. */
@@ -188,7 +193,11 @@ public final class FailureDetector {
                 || context.random().nextInt(members.clusterSize()) < FINAL_PROBERS;
     }
 
-    /** Probes a suspect to verify a reported connection refusal. Only a few nodes do this. */
+    /**
+     * Checks a report that the suspect refused a TCP connection, because a second refusal proves it
+     * dead. To avoid a flood of probes, only about {@link #VERIFIERS} random nodes probe the
+     * suspect.
+     */
     private void verifyRefusal(MemberState suspect, Suspicion suspicion) {
         if (suspect.contact().hasAcceptedTcp
                 && !suspicion.isRefusedReporter(members.self().id())
@@ -248,7 +257,10 @@ public final class FailureDetector {
         return localHealth.score();
     }
 
-    /** Whether this node seems cut off. If so, missing replies do not make members DEAD. */
+    /**
+     * Returns whether this node seems to have lost contact with all peers. Its own network may have
+     * failed then, so it does not declare members dead for failing to reply.
+     */
     public boolean isIsolated() {
         return isolation.isIsolated();
     }

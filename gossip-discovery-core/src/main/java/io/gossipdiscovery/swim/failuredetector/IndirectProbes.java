@@ -17,7 +17,10 @@ import java.util.Map;
  * time, sends a nack, which shows the requester that its own network works (Lifeguard IV-A).
  */
 final class IndirectProbes {
-    /** Maximum number of requests at a time. Further ones are rejected. */
+    /**
+     * Other nodes can ask this node to ping a member for them. At most this many such requests can
+     * be pending, and further ones are rejected.
+     */
     static final int CAPACITY = 256;
 
     private final SwimContext context;
@@ -68,9 +71,11 @@ final class IndirectProbes {
     }
 
     /**
-     * A request that is not answered yet.
+     * Another node's request to ping a member for it, kept while this node waits for that member's
+     * reply.
      *
-     * @param sequence the sequence of the requester's own probe
+     * @param sequence the sequence number of the requester's own probe, which the answer must
+     *     repeat
      */
     private record Request(NodeId requester, long sequence) {}
 }

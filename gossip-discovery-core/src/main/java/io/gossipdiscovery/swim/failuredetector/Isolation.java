@@ -49,8 +49,9 @@ final class Isolation {
     }
 
     /**
-     * Whether this node may be cut off from the cluster. Also true one failed probe before that is
-     * assumed, or if several probes failed and none succeeded since {@code sinceNanos}.
+     * Returns whether this node may itself be cut off, and so should wait before it declares a
+     * suspect dead. This is the case if it already counts as isolated, if one more failed probe
+     * would make it so, or if several probes failed and none succeeded since {@code sinceNanos}.
      */
     boolean mayBeIsolated(long sinceNanos) {
         boolean isSilent = failedProbes + doubtfulProbes > 1 && !hasAnswerSince(sinceNanos);
@@ -63,7 +64,10 @@ final class Isolation {
         return answeredNanos >= nanos;
     }
 
-    /** Records a failed probe of a member that may not exist, so the network may be fine. */
+    /**
+     * Records a failed probe of a member that has never answered this node. A faulty node may have
+     * made that member up, so the failure is only weak evidence that this node is cut off.
+     */
     void doubtfulProbeFailed() {
         doubtfulProbes++;
     }

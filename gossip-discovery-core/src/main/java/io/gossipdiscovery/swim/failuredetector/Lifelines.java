@@ -24,16 +24,28 @@ import java.util.Map;
  * <p>A closed connection does not prove a failure, but triggers an immediate probe.
  */
 final class Lifelines {
-    /** Delay before updating the TCP connections, so that member changes are batched. */
+    /**
+     * After a member joins or leaves, this node waits this long before it chooses again which
+     * members to monitor by TCP. Several changes are then handled together.
+     */
     static final long UPDATE_DELAY_NANOS = 250_000_000L;
 
-    /** Extra delay per member before updating the TCP connections during a burst of joins. */
+    /**
+     * While many nodes join, the choice of members to monitor would soon be outdated. So each join
+     * postpones that choice further, by this time multiplied by the cluster size.
+     */
     private static final long GROWTH_DELAY_NANOS = 10_000_000L;
 
-    /** Maximum time for which new joins keep postponing an update of the TCP connections. */
+    /**
+     * While many nodes are joining, each join postpones choosing the members that this node
+     * monitors over TCP. After this much time, further joins no longer postpone the choice.
+     */
     private static final long MAX_GROWTH_NANOS = 30_000_000_000L;
 
-    /** Delay before reopening a broken connection. A member change may reopen it sooner. */
+    /**
+     * Delay before reopening a broken TCP connection that was kept open to detect crashes. A change
+     * in the member list may cause it to be reopened sooner.
+     */
     static final long REOPEN_DELAY_NANOS = 10_000_000_000L;
 
     private final SwimContext context;
@@ -44,12 +56,19 @@ final class Lifelines {
     /** Maximum number of members monitored through idle TCP connections. 0 disables this. */
     private final int count;
 
-    /** The member at the other end of each open connection. The id reveals restarts. */
+    /**
+     * The id of the member to which each connection was opened. A member that restarts at the same
+     * address gets a new id, which shows that its connection must be replaced.
+     */
     private final Map<Address, NodeId> open = new LinkedHashMap<>();
 
     private final Timer update = new Timer();
 
-    /** Time of the oldest member change not yet applied to the TCP connections. */
+    /**
+     * The TCP connections are updated with a delay after the member list changes. This is the time
+     * of the oldest change still waiting, which limits how long further joins can postpone the
+     * update.
+     */
     private long firstChangeNanos;
 
     Lifelines(SwimContext context, MemberList members, PacketSender sender, Prober prober) {
@@ -60,7 +79,11 @@ final class Lifelines {
         this.count = context.config().probe().lifelines();
     }
 
-    /** Schedules updating the TCP connections when a member joins, leaves, dies or restarts. */
+    /**
+     * When a member joins, leaves, dies or restarts, schedules a new choice of the members that
+     * this node monitors through idle TCP connections. If this node itself is leaving, tells the
+     * members that monitor it instead.
+     */
     void memberChanged(MemberChange change) {
         if (count == 0 || !change.isArrivalOrDeparture()) {
             return;
@@ -113,7 +136,12 @@ final class Lifelines {
         }
     }
 
-    /** Returns this node's nearest live successors or predecessors in address hash order. */
+    /**
+     * Returns the live members next to this node on a ring ordered by address hash. Each node
+     * watches the members that follow it for crashes.
+     *
+     * @param isAfter true for the members that this node watches, false for those that watch it
+     */
     private List<MemberState> neighbours(boolean isAfter) {
         long own = members.self().ringPosition();
         Comparator<MemberState> byDistance =

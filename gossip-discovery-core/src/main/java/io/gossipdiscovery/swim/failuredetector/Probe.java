@@ -22,7 +22,10 @@ import java.util.Set;
 final class Probe {
     final MemberState member;
 
-    /** The member's id when the probe began. A restart gives the member a different id. */
+    /**
+     * The member's id when the probe began. A restart changes the id, so comparing this with the
+     * current id shows whether the member restarted during the probe.
+     */
     final NodeId target;
 
     final long sequence;
@@ -36,7 +39,7 @@ final class Probe {
 
     int attempts;
 
-    /** Ends the current attempt. */
+    /** Fires when the current ping attempt times out. The probe then tries again or fails. */
     final Timer timer = new Timer();
 
     /** When the last ping by TCP was sent. */
@@ -45,7 +48,10 @@ final class Probe {
     /** What happened to the last TCP connection, or null if there was none. */
     @Nullable TcpAnswer tcp;
 
-    /** Ends the wait for a UDP reply after a refused connection. */
+    /**
+     * If the target refuses a TCP connection, it may still be alive, so the probe waits for a UDP
+     * reply. This timer fires when that wait is over.
+     */
     final Timer refusalTimer = new Timer();
 
     Probe(MemberState member, long sequence, long startNanos) {
@@ -55,20 +61,32 @@ final class Probe {
         this.startNanos = startNanos;
     }
 
-    /** Whether the target has ever answered, or accepted or refused this probe's connection. */
+    /**
+     * Returns whether the target is known to be real, rather than made up by a faulty peer. That is
+     * the case if it has ever replied, or if it accepted or refused this probe's TCP connection.
+     */
     boolean targetExists() {
         return member.contact().hasAnswered
                 || tcp == TcpAnswer.ACCEPTED
                 || tcp == TcpAnswer.REFUSED;
     }
 
-    /** Whether indirect probes failed too: at least one nack, and none due from ALIVE members. */
+    /**
+     * Returns whether other members confirm that the target does not reply, so the fault is
+     * probably not this node's. Of the members asked to ping the target, at least one must have
+     * reported no reply, and all that are ALIVE must have reported back.
+     */
     boolean isConfirmed() {
         return !nacks.isEmpty()
                 && silentHelpers.stream().noneMatch(h -> h.status() == MemberStatus.ALIVE);
     }
 
-    /** Describes the result: the reply, or the evidence if there was none. */
+    /**
+     * Creates the diagnostic report on how this probe ended.
+     *
+     * @param reply the packet that answered the probe, or null if none arrived
+     * @param evidence how the probe failed, if there was no reply
+     */
     ProbeReport report(@Nullable Packet reply, @Nullable FailureEvidence evidence, long nowNanos) {
         return new ProbeReport(
                 target,

@@ -16,7 +16,10 @@ import java.util.random.RandomGenerator;
  * members are inserted at a random position in the rest of the current pass (SWIM 4.3).
  */
 final class ProbeOrder {
-    /** Maximum length of the probe list. At the limit, the list is rebuilt. */
+    /**
+     * Members that join during a round of probes are inserted into that round's list. At this
+     * length a new round starts instead, so that constant joins cannot grow the list without bound.
+     */
     private static final int CAPACITY = 2 * MemberList.CAPACITY;
 
     private final MemberList members;
@@ -29,7 +32,10 @@ final class ProbeOrder {
         this.random = random;
     }
 
-    /** Adds a member that is new or came back. */
+    /**
+     * If a member has joined or come back, inserts it at a random position among the members that
+     * are still to be probed in the current pass.
+     */
     void memberChanged(MemberChange change) {
         MemberState member = change.member();
         if (!change.isArrivalOrDeparture() || !member.isLive() || member == members.self()) {

@@ -27,31 +27,48 @@ import java.util.Map;
  * SUSPECT.
  */
 final class Prober {
-    /** After a refused TCP connection, wait at least {@code timeout / 5} for a UDP reply. */
+    /**
+     * A member that refuses a TCP connection may still be alive and reply by UDP. The minimum wait
+     * for that reply is the probe timeout divided by this number.
+     */
     static final int MIN_REFUSAL_WAIT_DIVISOR = 5;
 
     /** Probe timeout multiplier while many nodes are starting and therefore reply slowly. */
     private static final int GROWTH_FACTOR = 8;
 
-    /** After a member change, probes wait one configured timeout per this many members. */
+    /**
+     * A large cluster is busy with gossip after a member changes, so replies take longer. The probe
+     * timeout is then multiplied by the cluster size divided by this number, up to {@link
+     * #GROWTH_FACTOR}.
+     */
     private static final int MEMBERS_PER_TIMEOUT = 256;
 
     /** Time after a member change during which large clusters use longer probe timeouts. */
     private static final long NEWS_NANOS = 10_000_000_000L;
 
     /**
-     * If at most this many members refuse connections, each refusal is evidence of a death. More
-     * refusals may point to a firewall instead.
+     * If at most this many members have recently refused TCP connections, they have probably
+     * crashed. If more have, the cause may be a firewall.
      */
     private static final int MAX_REFUSALS = 2;
 
-    /** Refused connections count as crash evidence if at most this fraction of peers refuse. */
+    /**
+     * If at most this fraction of the live peers refuse TCP connections, each refusal is evidence
+     * of a crash. More refusals may point to a firewall instead.
+     */
     private static final double MAX_REFUSED_SHARE = 0.2;
 
-    /** If many members refuse TCP, this many must answer probes to rule out a local fault. */
+    /**
+     * If many members refuse TCP connections, the cause may be a firewall rather than crashes. A
+     * refusal then counts as evidence of a crash only if at least this many members still answer
+     * probes.
+     */
     private static final int NEEDED_ANSWERS = 2;
 
-    /** Refused connections and probe replies count as recent for this many probe intervals. */
+    /**
+     * To tell a crash from a firewall or local network fault, this node counts the members that
+     * recently refused a connection or answered a probe. It looks back this many probe intervals.
+     */
     private static final int RECENT_INTERVALS = 2;
 
     private final SwimContext context;
@@ -64,7 +81,10 @@ final class Prober {
     private final Map<Long, Probe> bySequence = new HashMap<>();
     private final Map<NodeId, Probe> byTarget = new HashMap<>();
 
-    /** Time of the last failed probe of a member that has never answered this node. */
+    /**
+     * When a probe last failed for a member that has never answered this node. A recent failure
+     * suggests that the member list contains members that a faulty node made up.
+     */
     private long unprovenFailedNanos = Timers.NEVER;
 
     Prober(
@@ -133,7 +153,11 @@ final class Prober {
         return Math.max(factor * config.timeoutNanos(), context.timers().busyNanos());
     }
 
-    /** Returns the probe timeout multiplier for peers that are busy with joins or gossip. */
+    /**
+     * Returns the factor by which to extend the probe timeout while peers may reply slowly: during
+     * a burst of joins, or shortly after a member changed in a large cluster. A result of 0 or 1
+     * means no extension.
+     */
     private int clusterFactor() {
         if (someMembersMayNotExist()) {
             return 1;
@@ -191,8 +215,8 @@ final class Prober {
     }
 
     /**
-     * Whether a failed probe may be this node's fault. False if the target has never shown that it
-     * exists, while other members have answered recently.
+     * Whether a failed probe may be this node's fault. It usually may. The exception is a target
+     * that has never replied while other members do: such a target probably does not exist.
      */
     private boolean mayBeOwnFault(Probe probe) {
         return probe.targetExists()
@@ -330,7 +354,10 @@ final class Prober {
                 || refusals <= MAX_REFUSED_SHARE * members.live().size();
     }
 
-    /** Whether the target died, left or restarted since the probe began, or this node leaves. */
+    /**
+     * Returns whether the result of a probe no longer matters: the target has died, left or
+     * restarted since the probe began, or this node is leaving.
+     */
     private boolean isObsolete(Probe probe) {
         return membership.localMember().isLeaving()
                 || members.getLive(probe.target) != probe.member;

@@ -38,7 +38,10 @@ public final class Gossiper {
     /** Maximum number of leave messages sent in one batch. */
     private static final int LEAVE_PACKETS = 64;
 
-    /** Number of batches needed to send the leave message at least twice to each receiver. */
+    /**
+     * A leaving node notifies members directly, one batch of them per round. This many rounds are
+     * needed to send the message at least twice to each receiver.
+     */
     private static final int LEAVE_ROUNDS = 2 * MAX_DIRECT / LEAVE_PACKETS;
 
     private final SwimContext context;
@@ -99,7 +102,11 @@ public final class Gossiper {
         }
     }
 
-    /** Whether the change announces a new process or a member's first service instances. */
+    /**
+     * Returns whether the change announces a new process or a member's first service instances.
+     * While many nodes are joining, such changes spread by sync instead of gossip, to reduce
+     * traffic.
+     */
     private static boolean isArrival(MemberChange change) {
         Member before = change.before();
         return change.cause() instanceof Rumor.Metadata
@@ -107,7 +114,11 @@ public final class Gossiper {
                 : change.cause() instanceof Rumor.Alive alive && alive.incarnation() == 1;
     }
 
-    /** Whether the rumor is this node's own report of a refused connection. */
+    /**
+     * Returns whether the rumor is this node's own report that a member refused a TCP connection.
+     * That is strong evidence of a crash, so it may be sent directly to members as well as
+     * gossiped.
+     */
     private boolean isProof(Rumor news) {
         return isReportedHere(news)
                 && ((Rumor.StatusRumor) news).evidence() == FailureEvidence.CONNECTION_REFUSED;
@@ -141,7 +152,11 @@ public final class Gossiper {
         }
     }
 
-    /** Records whether a peer's member list differs. If so, pull mode starts asking for rumors. */
+    /**
+     * Records whether the member list hash received from a peer differs from this node's. If it
+     * does and the dissemination mode is {@code PULL}, schedules a gossip round to ask for missing
+     * rumors.
+     */
     public void compareViews(long viewHash) {
         hasDifferentView = viewHash != members.viewHash();
         hasJoined |= !hasDifferentView;

@@ -23,8 +23,9 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * Builds and sends packets, filling spare room with queued rumors. If this node does not consider
- * the target ALIVE, that rumor comes first, so that the target can refute it (Lifeguard IV-C).
+ * Builds and sends packets, filling spare room with queued rumors (updates about members). If this
+ * node lists the recipient with a status other than ALIVE, the first rumor says so. This lets the
+ * recipient announce that it is still alive (Lifeguard IV-C).
  */
 public final class PacketSender {
     /** Bytes reserved in each UDP packet for headers and fixed-size fields. */
@@ -37,7 +38,10 @@ public final class PacketSender {
     private final PacketWriter udp;
     private final PacketWriter tcp;
 
-    /** Limits the bytes sent per second. All packets count, but only gossip waits. */
+    /**
+     * Limits the bytes sent per second. Other packets, such as probes, use up the allowance too,
+     * but only gossip is delayed when it runs out.
+     */
     private final TokenBucket byteLimit;
 
     public PacketSender(SwimContext context, MemberList members) {
@@ -99,7 +103,10 @@ public final class PacketSender {
         send(request.transport(), address, begin(writer(request.transport()), to, message));
     }
 
-    /** Sends rumors. Sends nothing if there are none. */
+    /**
+     * Sends a member a UDP packet whose only purpose is to spread pending rumors. Sends nothing if
+     * there are none.
+     */
     public void sendGossip(NodeId to) {
         PacketWriter packet = begin(udp, to, new Message.Gossip());
         if (packet.hasRumors()) {
@@ -172,7 +179,10 @@ public final class PacketSender {
         send(transport, to.address(), packet);
     }
 
-    /** Opens a connection that starts with a ping and then stays open. */
+    /**
+     * Opens a TCP connection to a member, sends one ping and leaves the connection idle. It breaks
+     * when the member's process ends, so this node notices a crash at once.
+     */
     public void openLifeline(NodeId to) {
         ByteBuffer packet = begin(tcp, to, ping(to, context.random().nextLong())).finish();
         byteLimit.spend(packet.remaining());
@@ -184,8 +194,9 @@ public final class PacketSender {
     }
 
     /**
-     * Sends exactly these rumors. Each packet starts with the message. Rumors that do not fit into
-     * the maximum number of packets are left out.
+     * Sends the given encoded rumors, without adding any from the gossip queue. They are split over
+     * at most {@code maxPackets} packets, each of which starts with {@code message}. Rumors that do
+     * not fit are left out.
      *
      * @return the number of bytes sent
      */
@@ -247,8 +258,11 @@ public final class PacketSender {
     }
 
     /**
-     * Adds the target's status unless it is ALIVE. Then adds queued rumors for a live target. Any
-     * other target gets this node's status instead, because it may consider this node dead.
+     * Adds rumors to an outgoing packet. A receiver that is considered suspect, dead or gone is
+     * first told so, which lets it refute that. A live receiver then gets the queued rumors. Any
+     * other receiver gets this node's status instead, because it may consider this node dead.
+     *
+     * @param target the receiver, or null if it is not a known member
      */
     private void addRumors(PacketWriter packet, @Nullable MemberState target) {
         boolean isIncluded = addStatusOfTarget(packet, target);
@@ -261,7 +275,10 @@ public final class PacketSender {
         }
     }
 
-    /** Adds the status of a target that is known and not ALIVE. Returns whether it was added. */
+    /**
+     * If this node knows the packet's recipient as suspect, dead or left, adds that status to the
+     * packet so that the recipient can refute it. Returns whether the status was added.
+     */
     private boolean addStatusOfTarget(PacketWriter packet, @Nullable MemberState target) {
         if (target == null || target.status() == MemberStatus.ALIVE) {
             return false;

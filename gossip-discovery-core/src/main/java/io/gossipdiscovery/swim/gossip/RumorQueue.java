@@ -23,7 +23,10 @@ final class RumorQueue {
     /** Maximum number of rumors: two per member. Above it, the lowest-priority rumor is dropped. */
     static final int CAPACITY = 2 * MemberList.CAPACITY;
 
-    /** After this many rumors that do not fit, the packet counts as full. */
+    /**
+     * While a packet is being filled, rumors that are too large for the remaining space are
+     * skipped. After this many are skipped, the search for a smaller one stops.
+     */
     private static final int MAX_MISFITS = 8;
 
     private final TreeSet<Entry> order = new TreeSet<>();
@@ -89,7 +92,10 @@ final class RumorQueue {
         entries.remove(entry.key, entry);
     }
 
-    /** There is at most one rumor about the status of a member, and one about its metadata. */
+    /**
+     * Identifies a queued rumor. For each member, the queue holds at most one rumor about its
+     * status and one about its metadata.
+     */
     private record Key(Address about, boolean isStatus) {}
 
     private static final class Entry implements Comparable<Entry> {

@@ -23,13 +23,19 @@ public final class Contact {
     /** When a probe last failed, or {@link Timers#NEVER} if the member has replied since. */
     public long probeFailedNanos = Timers.NEVER;
 
-    /** When this node last sent the member a rumor that it is SUSPECT, DEAD or LEFT. */
+    /**
+     * When this node last told the member that it is considered SUSPECT, DEAD or LEFT, so that the
+     * member can refute that. Used to limit how often an extra packet is sent for this purpose.
+     */
     public long correctedNanos = Timers.NEVER;
 
     private final Traffic udp = new Traffic();
     private final Traffic tcp = new Traffic();
 
-    /** Packet timestamps for one transport, reported to read-only clients. */
+    /**
+     * Records when a packet last arrived from the member and when a ping to it went unanswered, for
+     * either UDP or TCP. Diagnostic clients read these times to find connection problems.
+     */
     public static final class Traffic {
         /** When this node sent a ping that was not answered, or {@link Timers#NEVER}. */
         public long unansweredNanos = Timers.NEVER;

@@ -5,14 +5,18 @@ import io.gossipdiscovery.swim.runtime.Timers;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Counts how often a member returns from DEAD or restarts without leaving. A member that does so
- * too often is flapping, and service calls avoid it.
+ * Counts how often a member has failed and come back. If that happens too often, callers avoid the
+ * member.
  *
- * @param limit number of comebacks or restarts at which the member counts as flapping
- * @param end timer that removes the penalty; reset by each comeback or restart
+ * @param returns number of times it came back from DEAD, or restarted without a graceful leave
+ * @param limit number of returns from which callers avoid the member
+ * @param end timer that clears the count; each return restarts it
  */
 record FlapPenalty(int returns, int limit, Timers.Timer end) {
-    /** The penalty expires after this time without a restart or a return from DEAD. */
+    /**
+     * Once a member has neither restarted nor come back from DEAD for this time, it counts as
+     * stable again, and its earlier restarts and comebacks are forgotten.
+     */
     static final long STEADY_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     boolean isFlapping() {

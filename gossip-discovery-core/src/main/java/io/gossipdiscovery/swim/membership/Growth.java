@@ -4,9 +4,10 @@ import io.gossipdiscovery.swim.runtime.Timers;
 import io.gossipdiscovery.swim.runtime.TokenBucket;
 
 /**
- * Detects bursts of joins, during which the cluster counts as "growing". The protocol then reduces
- * load: it does not gossip joins, waits longer for replies, and delays TCP monitoring. A node that
- * joins a large cluster also sees a burst, because it learns of all members at once.
+ * Detects when many members join in a short time, during which the cluster counts as "growing". The
+ * protocol then reduces load: it does not gossip about new members, waits longer for replies, and
+ * delays opening the TCP connections that detect crashes. A node that joins a large cluster also
+ * sees it as growing, because it learns of all members at once.
  */
 final class Growth {
     /** More joins per second than this count as a burst, so the protocol reduces load. */
@@ -15,7 +16,10 @@ final class Growth {
     /** Minimum time for which the protocol reduces load after a burst of joins. */
     private static final long MIN_NANOS = 3_000_000_000L;
 
-    /** Extra time per member to reduce load after a burst of joins. */
+    /**
+     * After a burst of joins, the protocol reduces its load for a period that grows with the
+     * cluster size. Each member lengthens that period by this much.
+     */
     private static final long NANOS_PER_MEMBER = 10_000_000L;
 
     /** Maximum time for which the protocol reduces load after a burst of joins. */

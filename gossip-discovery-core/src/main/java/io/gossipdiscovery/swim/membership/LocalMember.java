@@ -30,8 +30,8 @@ public final class LocalMember {
     static final int CHANGE_BURST = 4;
 
     /**
-     * Burst limit for urgent metadata changes: those that remove an UP instance or change its
-     * status. Further changes are delayed.
+     * Maximum number of urgent metadata changes that are sent without a pause. A change is urgent
+     * if callers must stop using an instance.
      */
     static final int URGENT_CHANGE_BURST = 32;
 
@@ -101,7 +101,10 @@ public final class LocalMember {
         }
     }
 
-    /** Version of the latest metadata, whether it was sent already or not. */
+    /**
+     * Returns the version of this node's metadata. If the rate limit is delaying a change, returns
+     * the version that this change will get.
+     */
     public long latestVersion() {
         return self.metadataVersion() + (pendingInstances == null ? 0 : 1);
     }
@@ -131,7 +134,10 @@ public final class LocalMember {
         }
     }
 
-    /** Whether a rumor repeats a suspicion that this node has refuted already. */
+    /**
+     * Returns whether the rumor claims that this node is suspect or gone, although this node has
+     * since announced that it is alive. Always false while this node is leaving.
+     */
     public boolean hasRefuted(Rumor.StatusRumor rumor) {
         return rumor.about().equals(self.id)
                 && !isLeaving()
@@ -139,7 +145,11 @@ public final class LocalMember {
                 && rumor.compareTo(self.id.generation(), self.incarnation, self.status) < 0;
     }
 
-    /** Republishes this node's metadata if a rumor claims a higher version than the real one. */
+    /**
+     * Handles a rumor about this node's own metadata. If it claims a higher version than the real
+     * one, other nodes would ignore real updates, so this node republishes its metadata to
+     * supersede it.
+     */
     public void merge(Rumor.Metadata rumor) {
         if (isLeaving()
                 || !rumor.about().equals(self.id)
@@ -176,14 +186,20 @@ public final class LocalMember {
         members.update(self, alive, true, () -> self.incarnation = incarnation);
     }
 
-    /** Whether a node can still take a new id with a higher generation than the given one. */
+    /**
+     * Returns whether the generation, the number that orders the processes at one address, is far
+     * enough below its maximum for a node to choose a higher one. A node does that to override
+     * rumors about its old id.
+     */
     static boolean canBeExceeded(long generation) {
         return generation <= NodeId.MAX_GENERATION - MAX_GENERATION_STEP;
     }
 
     /**
-     * Gives this node a new id with a generation higher than {@code above}. Acts at most once per
-     * probe interval, so that two processes at one address do not change ids in a tight loop.
+     * Gives this node a new id, so that other nodes treat it as a restarted process. The id's
+     * generation, which orders the processes at one address, is higher than {@code above}. Acts at
+     * most once per probe interval, so that two processes at one address do not change ids in a
+     * tight loop.
      */
     private void startGeneration(long above) {
         long pauseNanos = context.now() - generationChangedNanos;
@@ -238,7 +254,11 @@ public final class LocalMember {
         return Objects.requireNonNull(self.metadata(), "the node has not started");
     }
 
-    /** Returns whether any UP instance was removed or changed its status. */
+    /**
+     * Returns whether other nodes must stop calling an instance, because it was UP and is now
+     * removed or has another status. Such a change is urgent, so a more generous rate limit applies
+     * to it.
+     */
     private static boolean mustStopCalls(List<Instance> before, List<Instance> after) {
         Map<Instance.Key, InstanceStatus> next = new HashMap<>();
         after.forEach(instance -> next.put(instance.key(), instance.status()));

@@ -30,7 +30,10 @@ public final class MemberList {
     /** Maximum number of members. Rumors about further ones are rejected. */
     public static final int CAPACITY = 20_000;
 
-    /** Maximum number of addresses that are remembered after their member was forgotten. */
+    /**
+     * When a dead member is removed from the list, its address is kept so that this node can
+     * reconnect after a network partition. At most this many addresses are kept.
+     */
     static final int MAX_FORMER_ADDRESSES = 1_024;
 
     private final RandomGenerator random;
@@ -42,7 +45,10 @@ public final class MemberList {
     private final MemberState self;
     private long viewHash;
 
-    /** Cached snapshots, updated in place. Cleared when a member is added or removed. */
+    /**
+     * Immutable copies of all members, cached for {@link #snapshots()}. An entry is replaced when
+     * its member changes. The list is cleared when a member is added or removed.
+     */
     private final List<Member> snapshots = new ArrayList<>();
 
     /** Creates an empty list. {@link LocalMember#start} adds this node. */
@@ -97,12 +103,19 @@ public final class MemberList {
         return viewHash;
     }
 
-    /** Whether many members have arrived in the last seconds. See {@link Growth}. */
+    /**
+     * Returns whether a burst of joins is under way or has just ended, in which case the protocol
+     * reduces its load. {@link Growth} defines the thresholds.
+     */
     public boolean isGrowing() {
         return growth.isGrowing();
     }
 
-    /** Addresses of forgotten members that did not leave. They may still run behind a partition. */
+    /**
+     * Returns the addresses of members that were removed from this list without having left
+     * gracefully. They may still be running behind a network partition, so this node tries them
+     * when it searches for lost peers.
+     */
     public Collection<Address> formerAddresses() {
         return Collections.unmodifiableCollection(formerAddresses);
     }
@@ -138,7 +151,13 @@ public final class MemberList {
         changes.add(new MemberChange(member, null, member.snapshot(), cause, mustGossip));
     }
 
-    /** Applies a change to a member and queues a {@link MemberChange}. */
+    /**
+     * Changes a member and queues a {@link MemberChange} to inform the rest of the protocol.
+     *
+     * @param cause the rumor that led to the change, or null if there is none
+     * @param mustGossip whether to pass that rumor on to other nodes
+     * @param change the code that modifies {@code member}
+     */
     void update(MemberState member, @Nullable Rumor cause, boolean mustGossip, Runnable change) {
         Member before = member.snapshot();
         viewHash -= member.hash();

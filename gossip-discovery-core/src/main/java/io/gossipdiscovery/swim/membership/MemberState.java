@@ -35,13 +35,19 @@ public final class MemberState {
     /** Removes a DEAD or LEFT member from the list when it fires. */
     Timers.@Nullable Timer forgetTimer;
 
-    /** Counts recent returns from DEAD and restarts. Null if none, or if counting is off. */
+    /**
+     * Counts how often the member recently restarted or came back from DEAD, so that callers can
+     * avoid an unstable member. Null if neither happened, or if counting is turned off.
+     */
     @Nullable FlapPenalty flapPenalty;
 
     /** Index in {@link MemberList#live}, or -1 if the member is not in that list. */
     int liveIndex = -1;
 
-    /** Index in {@link MemberList#snapshots}. */
+    /**
+     * Position of this member's immutable copy in {@link MemberList#snapshots}. When the member
+     * changes, only that entry has to be replaced.
+     */
     int snapshotIndex;
 
     /** Version and size of the latest metadata if the memory limit rejected it, else null. */
@@ -54,7 +60,10 @@ public final class MemberState {
     private byte[] encodedMetadata = {};
     private int countedMetadataBytes;
 
-    /** Created lazily, because a node rarely contacts most members of a large cluster. */
+    /**
+     * What this node learned from exchanging packets with the member, such as when it last
+     * answered. Null until needed, because a node rarely contacts most members of a large cluster.
+     */
     private @Nullable Contact contact;
 
     MemberState(NodeId id, MemberStatus status, long incarnation) {
@@ -118,7 +127,10 @@ public final class MemberState {
         return encodedMetadata.length;
     }
 
-    /** Memory for the metadata that counts towards {@link MetadataLimit#MAX_BYTES}. */
+    /**
+     * Returns the estimated heap bytes of this member's metadata, or 0 if the metadata is small
+     * enough to be exempt from {@link MetadataLimit#MAX_BYTES}.
+     */
     int countedMetadataBytes() {
         return countedMetadataBytes;
     }

@@ -95,8 +95,8 @@ public final class Membership {
     }
 
     /**
-     * Whether to downgrade a DEAD rumor to a suspicion, so that the member has time to refute it.
-     * Never true if two nodes report that the member refused their connections.
+     * Whether a DEAD rumor arrived before the member had time to refute a suspicion. Such a rumor
+     * counts only as a suspicion, unless two nodes report that the member refused a connection.
      */
     private boolean isTooEarly(Rumor.Dead dead, MemberState member) {
         return member.isLive()
@@ -106,8 +106,9 @@ public final class Membership {
     }
 
     /**
-     * Whether the rumor names two different nodes whose connections the member refused. False if it
-     * names the member itself, or names this node although this node reported no refusal.
+     * Whether a DEAD rumor can be believed at once, because two different nodes report that the
+     * member refused their connections. The member itself does not count as a reporter, and this
+     * node counts only if it really reported a refusal.
      */
     private boolean isProven(Rumor.Dead dead, MemberState member) {
         NodeId second = dead.secondReporter();
@@ -318,8 +319,9 @@ public final class Membership {
     }
 
     /**
-     * Whether to gossip a rumor. False for the local placeholders that {@link #findOrAdd} creates.
-     * Also false if the member could never refute the rumor, which might then circulate forever.
+     * Returns whether to pass a rumor on to other nodes. The ALIVE status that {@link #findOrAdd}
+     * merely assumes for a new member is not passed on. Neither is a rumor that the member could
+     * never refute, because it might circulate forever.
      */
     private static boolean isWorthGossiping(Rumor.StatusRumor rumor) {
         return rumor.incarnation() > 0 && !isIrrefutable(rumor);

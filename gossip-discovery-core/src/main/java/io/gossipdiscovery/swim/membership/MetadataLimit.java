@@ -16,10 +16,13 @@ final class MetadataLimit {
     /** Maximum total memory for metadata above {@link #SMALL_BYTES}. More is not stored. */
     static final long MAX_BYTES = 64L << 20;
 
-    /** Heap bytes per byte of text: one for the encoded form, up to two for the String. */
+    /**
+     * Used to estimate the memory that metadata needs. Each byte of text takes one heap byte in its
+     * encoded form and up to two more in the decoded String.
+     */
     private static final int BYTES_PER_TEXT_BYTE = 3;
 
-    /** Memory for a label or metadata entry, without its text. */
+    /** Estimated heap bytes per label or metadata entry, excluding its text. */
     private static final int ENTRY_BYTES = 150;
 
     /** Estimated heap bytes per service instance, excluding its strings and metadata. */
@@ -40,7 +43,13 @@ final class MetadataLimit {
         this.members = members;
     }
 
-    /** Estimates the heap bytes of metadata. Returns 0 if at most {@link #SMALL_BYTES}. */
+    /**
+     * Returns how many bytes a member's metadata counts against the memory limit. This is its
+     * estimated heap size, or 0 if that is at most {@link #SMALL_BYTES}, because small metadata is
+     * always stored.
+     *
+     * @param encodedBytes size of the metadata as sent in a packet
+     */
     static int countedBytes(NodeMetadata metadata, int encodedBytes) {
         int entries = metadata.labels().size();
         for (Instance instance : metadata.instances()) {
@@ -83,7 +92,10 @@ final class MetadataLimit {
         }
     }
 
-    /** Records that metadata was discarded for lack of memory, so it is not requested again. */
+    /**
+     * Records that a member's metadata was discarded for lack of memory, so that it is not
+     * requested again until there is room for it.
+     */
     void refuse(MemberState member, Refused refused) {
         members.update(member, null, false, () -> member.refused = refused);
         retryLater();
@@ -95,7 +107,10 @@ final class MetadataLimit {
         }
     }
 
-    /** Marks rejected metadata as missing if it now fits in memory, so a sync fetches it. */
+    /**
+     * Checks whether metadata that was rejected for lack of memory would fit now. If so, forgets
+     * the rejection, so that a later sync fetches the metadata again.
+     */
     private void retry() {
         dropMetadataOfDeadMembers();
         long free = freeBytes();

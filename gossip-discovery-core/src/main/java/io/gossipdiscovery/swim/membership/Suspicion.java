@@ -61,14 +61,17 @@ public final class Suspicion {
     }
 
     /**
-     * Sets the timeouts to {@code factor} times the configured values. This protects the suspect in
-     * case this node is the faulty one.
+     * Gives the suspect more time to show that it is alive, in case this node is the faulty one.
+     * Sets the suspicion timeouts to {@code factor} times the configured values.
      */
     public void stretch(int factor) {
         minimumNanos = config.minimum().toNanos() * factor;
     }
 
-    /** Adds a report. Returns whether it raised {@link #reporterCount} or added evidence. */
+    /**
+     * Records a further report that the member is suspect. Returns true if the report adds
+     * information: it raises {@link #reporterCount} or brings new evidence of the failure.
+     */
     boolean confirm(Rumor.Suspect report) {
         boolean isNewEvidence = addEvidence(report);
         boolean isNewReporter =
@@ -100,12 +103,18 @@ public final class Suspicion {
         return has(refusedReporters, node);
     }
 
-    /** The first two nodes, at most, that reported the suspect refusing a TCP connection. */
+    /**
+     * Returns up to two nodes that reported that the suspect refused a TCP connection. No more are
+     * kept, because two such reports are enough to declare it dead.
+     */
     List<NodeId> refusedReporters() {
         return refusedReporters;
     }
 
-    /** The strongest evidence: refused connection, then frozen process, then missing reply. */
+    /**
+     * Returns the strongest evidence of failure reported so far. A refused connection outranks a
+     * frozen process, which outranks a missing reply.
+     */
     public FailureEvidence evidence() {
         if (!refusedReporters.isEmpty()) {
             return FailureEvidence.CONNECTION_REFUSED;
@@ -113,15 +122,21 @@ public final class Suspicion {
         return isFrozen ? FailureEvidence.FROZEN : FailureEvidence.NO_REPLY;
     }
 
-    /** Returns the suspicion as a rumor, with the strongest evidence and one reporter. */
+    /**
+     * Builds the rumor that tells other nodes of this suspicion, with the strongest evidence of
+     * failure so far. As the reporter, it names the first node whose connection the suspect
+     * refused, or else the first node that suspected it.
+     */
     Rumor.Suspect rumor(NodeId suspect, long incarnation) {
         NodeId reporter = refusedReporters.isEmpty() ? reporters.get(0) : refusedReporters.get(0);
         return new Rumor.Suspect(suspect, incarnation, reporter, evidence());
     }
 
     /**
-     * Whether to distrust a DEAD rumor because the suspect may still refute it. True for the first
-     * half of the minimum timeout, or for the whole timeout if the suspect was reported frozen.
+     * Returns whether it is too early to believe a rumor that the suspect is dead, because the
+     * suspect may still show that it is alive. This holds for the first half of the minimum
+     * suspicion timeout. It holds for the whole timeout if the suspect seems paused: it accepts TCP
+     * connections but does not reply.
      */
     boolean isTooEarlyForDead(long nowNanos) {
         return nowNanos < (isFrozen ? deadlineNanos() : startNanos + minimumNanos / 2);
@@ -141,8 +156,12 @@ public final class Suspicion {
     }
 
     /**
-     * Returns the timeout: {@code max(min, max − (max − min) · ln(c + 1) / ln(k + 1))} for c
-     * confirmations of k expected. If none are expected, the minimum applies.
+     * Returns how long a suspect has to prove that it is alive. The time falls logarithmically from
+     * {@code maximum} to {@code minimum} as more nodes confirm the suspicion.
+     *
+     * @param confirmed number of confirmations so far
+     * @param expected number of confirmations at which the minimum is reached; if 0, the minimum
+     *     applies at once
      */
     static long timeoutNanos(int confirmed, int expected, long minimum, long maximum) {
         if (expected < 1) {

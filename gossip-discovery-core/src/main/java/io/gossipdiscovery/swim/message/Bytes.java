@@ -32,7 +32,10 @@ import java.util.zip.CRC32C;
  * java.nio.BufferOverflowException} if the buffer is too small.
  */
 final class Bytes {
-    /** Dummy argument for reading a node id or address. Its value is ignored. */
+    /**
+     * Placeholder to pass when reading a node id or address. The same methods serve for writing and
+     * reading, so they require an argument, which they ignore when reading.
+     */
     static final NodeId ANY_NODE = new NodeId(Address.v4(1, 1), 1);
 
     private final ByteBuffer buffer;
@@ -92,7 +95,10 @@ final class Bytes {
         return value;
     }
 
-    /** Writes or reads a boolean as one byte. Reading uses only the lowest bit. */
+    /**
+     * Writes the boolean as one byte if this object is a writer. If it is a reader, reads one byte
+     * and returns whether its lowest bit is set.
+     */
     boolean flag(boolean value) {
         return (int8(value ? 1 : 0) & 1) != 0;
     }
@@ -101,7 +107,10 @@ final class Bytes {
         return int16(value) & 0xffff;
     }
 
-    /** Writes or reads a non-negative number in one to nine bytes, seven bits per byte. */
+    /**
+     * Writes a non-negative number, or reads one if this object was created for reading. The
+     * encoding takes one to nine bytes, with seven bits of the number in each.
+     */
     long varint(long value) {
         if (!isReading) {
             writeVarint(buffer, value);
@@ -134,21 +143,30 @@ final class Bytes {
     }
 
     /**
-     * Writes or reads an event number. {@link WireFormat#MAX_COUNTER} limits the value to prevent
-     * overflow.
+     * Writes {@code value} if this object is a writer, or reads and returns a value if it is a
+     * reader. The value is an event's sequence number, limited to {@link WireFormat#MAX_COUNTER} to
+     * prevent overflow.
      */
     long counter(long value) {
         return varint(value, WireFormat.MAX_COUNTER);
     }
 
-    /** Writes or reads an enum constant. Unrecognized ordinals are read as {@code unknown}. */
+    /**
+     * When writing, stores the ordinal of {@code value} in one byte. When reading, returns the
+     * constant with the stored ordinal, or {@code unknown} if this version has no such constant.
+     *
+     * @param value the constant to write; when reading, any constant of the same enum
+     */
     <T extends Enum<T>> T constant(T value, T unknown) {
         T[] all = value.getDeclaringClass().getEnumConstants();
         int number = int8(value.ordinal());
         return 0 <= number && number < all.length ? all[number] : unknown;
     }
 
-    /** Writes or reads a byte array without a length prefix. */
+    /**
+     * Writes {@code value} if this object is a writer, or reads and returns {@code length} bytes if
+     * it is a reader. The length itself is neither written nor read.
+     */
     private byte[] array(byte[] value, int length) {
         if (!isReading) {
             buffer.put(value);
@@ -160,19 +178,29 @@ final class Bytes {
         return read;
     }
 
-    /** Writes the array without a length prefix, or reads all remaining bytes. */
+    /**
+     * Writes the array without its length if this object is a writer, or reads all remaining bytes
+     * if it is a reader. The array must therefore be the last field.
+     */
     byte[] rest(byte[] value) {
         return array(value, buffer.remaining());
     }
 
-    /** Writes or reads a byte array as {@code length + 1} and the bytes, or as 0 for null. */
+    /**
+     * Writes {@code value} if this object is a writer, or reads and returns a value if it is a
+     * reader. An array is encoded as its length plus 1, followed by its bytes. A single 0 stands
+     * for null.
+     */
     byte @Nullable [] payload(byte @Nullable [] value) {
         byte[] payload = value == null ? new byte[0] : value;
         long sizePlusOne = varint(value == null ? 0 : value.length + 1, Limits.PAYLOAD_BYTES + 1);
         return sizePlusOne == 0 ? null : array(payload, (int) sizePlusOne - 1);
     }
 
-    /** Writes or reads a byte array. Returns {@code value} if the input encodes null. */
+    /**
+     * Writes {@code value} if this object was created for writing, and otherwise reads a byte
+     * array. Never returns null: if the input encodes null, it returns {@code value} instead.
+     */
     byte[] content(byte[] value) {
         return Objects.requireNonNullElse(payload(value), value);
     }
@@ -189,14 +217,17 @@ final class Bytes {
     }
 
     /**
-     * Writes or reads a name of at most {@link Limits#NAME_BYTES} bytes. Interns the result,
-     * because many members use the same names.
+     * Writes a name, or reads one if this object was created for reading. A name has at most {@link
+     * Limits#NAME_BYTES} bytes. The result is interned, because many members use the same names.
      */
     String name(String value) {
         return text(value, Limits.NAME_BYTES).intern();
     }
 
-    /** Writes or reads a string map: node labels or instance metadata. */
+    /**
+     * Writes {@code value} if this object is a writer, or reads and returns a value if it is a
+     * reader. The value is a string map, such as node labels or instance metadata.
+     */
     SortedMap<String, String> texts(SortedMap<String, String> value) {
         SortedMap<String, String> copy = new TreeMap<>();
         Iterator<Map.Entry<String, String>> entries = value.entrySet().iterator();
@@ -208,10 +239,11 @@ final class Bytes {
     }
 
     /**
-     * Writes or reads a list, encoded as its size followed by its elements.
+     * Writes {@code value} if this object is a writer, or reads and returns a list if it is a
+     * reader. A list is encoded as its size followed by its elements.
      *
      * @param example dummy value passed to {@code element} when reading
-     * @param element writes or reads an element
+     * @param element writes or reads one element in the same way
      */
     <T> List<T> list(List<T> value, T example, UnaryOperator<T> element) {
         List<T> copy = new ArrayList<>();
@@ -242,7 +274,10 @@ final class Bytes {
         return new NodeId(address, int64(value.generation()));
     }
 
-    /** Writes or reads an optional node id as the last field. Null takes no bytes. */
+    /**
+     * Writes an optional node id if this object is a writer, or reads one if it is a reader. The id
+     * must be the last field, because null is encoded by writing nothing.
+     */
     @Nullable NodeId lastNode(@Nullable NodeId value) {
         if (isReading) {
             return buffer.hasRemaining() ? node(ANY_NODE) : null;

@@ -4,7 +4,10 @@ import io.gossipdiscovery.model.Limits;
 
 /** Writes and reads events, and calculates the size of application messages. */
 public final class EventCodec {
-    /** Maximum bytes of an item, excluding name and payload. Covers a node id and two numbers. */
+    /**
+     * Maximum encoded size of a {@link Message.EventItem} in bytes, not counting an event's name
+     * and payload. It allows for a type byte, a node id and two numbers.
+     */
     private static final int MAX_ITEM_BYTES = 1 + WireFormat.MAX_NODE_BYTES + 2 * 9;
 
     private static final Message.Published ANY_EVENT = new Message.Published("name", new byte[0]);

@@ -69,7 +69,14 @@ public sealed interface Message {
         }
     }
 
-    /** Answers a ping, or tells the sender of a {@link PingRequest} that the target replied. */
+    /**
+     * Answers a ping, or tells the sender of a {@link PingRequest} that the target replied.
+     *
+     * @param sequence sequence number of the ping or request being answered
+     * @param viewHash hash of all live members that the sender knows
+     * @param heldVersion version of the receiver's metadata that the sender holds, or 0 if it has
+     *     none
+     */
     record Ack(long sequence, long viewHash, long heldVersion) implements Message {
         /** An ack from a node that holds no metadata of the receiver. */
         public Ack(long sequence, long viewHash) {
@@ -90,10 +97,17 @@ public sealed interface Message {
         }
     }
 
-    /** Carries rumors only. */
+    /**
+     * A message with no content of its own. It is sent to deliver the rumors that follow the
+     * message in the same packet.
+     */
     record Gossip() implements Message {}
 
-    /** Carries rumors that the sender sends to all members. Receivers need not pass them on. */
+    /**
+     * Marks a packet whose rumors (updates about members) the sender sends directly to all members,
+     * so receivers need not pass them on. It has no fields because the rumors are part of the
+     * enclosing {@link Packet}.
+     */
     record Announcement() implements Message {}
 
     /** Asks for recent rumors. The receiver replies only if its member list hash differs. */
@@ -125,7 +139,11 @@ public sealed interface Message {
             }
         }
 
-        /** Returns log2 of the number of hashes in this request. */
+        /**
+         * Returns the number of bits in a bucket index. To compare member lists, nodes divide the
+         * members into buckets, and this request holds one hash per bucket. For example, 8 hashes
+         * give 3 bits.
+         */
         public int bucketBits() {
             return Integer.numberOfTrailingZeros(bucketHashes.size());
         }
@@ -141,9 +159,11 @@ public sealed interface Message {
     }
 
     /**
-     * Answers a {@link SyncRequest}. The packet's rumors describe the members that differ.
+     * Answers a {@link SyncRequest}, which compares two member lists in groups of members called
+     * buckets. The members that differ are not in this record, but follow as rumors in the same
+     * packet.
      *
-     * @param salt copied from the request
+     * @param salt random number copied from the request, which matches this reply to it
      * @param bucketBits log2 of the number of buckets into which members are grouped by address
      * @param buckets the buckets whose members are all in this packet
      */
@@ -177,7 +197,13 @@ public sealed interface Message {
         }
     }
 
-    /** Reply to a ping meant for another process at this address, such as one before a restart. */
+    /**
+     * Tells the sender of a ping that the process it addressed has been replaced by another one at
+     * the same address, for example after a restart.
+     *
+     * @param sequence the sequence number of the ping
+     * @param generation identifies the process that the ping was meant for
+     */
     record Replaced(long sequence, long generation) implements Message {
         @Override
         public Message transfer(Bytes bytes) {
@@ -204,7 +230,8 @@ public sealed interface Message {
     /**
      * Asks a node for diagnostics about its traffic with other members. Sent by read-only clients.
      *
-     * @param member the member to report, with its history; null reports all without history
+     * @param member the member to report on, including its history. If null, the report covers all
+     *     members but omits their histories
      */
     record ReportRequest(@Nullable Address member) implements Message {
         @Override
@@ -233,8 +260,9 @@ public sealed interface Message {
     }
 
     /**
-     * The sender could not connect to an instance of the receiver at this address, although the
-     * receiver is alive.
+     * Tells a live node that the sender could not connect to a service instance that the node
+     * registered at this host and port. The receiver logs a warning, because the address may be
+     * wrong or blocked.
      */
     record Unreachable(String host, int port) implements Message {
         @Override
@@ -244,13 +272,15 @@ public sealed interface Message {
     }
 
     /**
-     * Carries the sender's events in order. Without items, reports only the available numbers.
+     * Delivers application events that the sender published, which it numbers consecutively. If
+     * {@code items} is empty, the message only tells the receiver which event numbers are
+     * available.
      *
-     * @param start number of the first event since the receiver's process started, or 0 if the
-     *     sender does not know it
+     * @param start number of the first event published since the receiver's process started, or 0
+     *     if the sender does not know it
      * @param oldest number of the oldest event that the sender can still send
-     * @param latest number of the latest event
-     * @param first number of the first item
+     * @param latest number of the sender's latest event
+     * @param first number of the first event in {@code items}
      * @param mustConfirm whether the receiver has to answer with an {@link EventRequest}
      */
     record Events(
@@ -280,7 +310,7 @@ public sealed interface Message {
     /** An entry in a publisher's event stream. */
     sealed interface EventItem {}
 
-    /** An event of the application. */
+    /** An event that an application published to the cluster. Subscribers select events by name. */
     record Published(String name, byte[] payload) implements EventItem {
         public Published {
             Limits.checkMessage(name, payload);
@@ -298,8 +328,10 @@ public sealed interface Message {
     /**
      * Tells a publisher that all events before {@code next} have arrived, and requests the rest.
      *
-     * @param next number of the first missing event, or 0 if the starting number is still unknown
-     * @param ageMillis time since the sender's process started
+     * @param next number of the first missing event, or 0 if the sender does not know yet where to
+     *     start
+     * @param ageMillis time since the sender's process started. The publisher uses it to choose the
+     *     first event to deliver to a new member
      */
     record EventRequest(long next, long ageMillis) implements Message {
         @Override
@@ -320,7 +352,10 @@ public sealed interface Message {
         }
     }
 
-    /** Answers a question. The payload is null if the application has no answer. */
+    /**
+     * The application's reply to the {@link Question} request with the same sequence number. The
+     * payload is null if the application has no answer.
+     */
     record Answer(long sequence, byte @Nullable [] payload) implements Message {
         @Override
         public Message transfer(Bytes bytes) {

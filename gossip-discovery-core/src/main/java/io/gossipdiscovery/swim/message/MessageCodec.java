@@ -15,7 +15,11 @@ import java.util.Map;
 
 /** Writes and reads message bodies: the bytes between the header of a packet and its rumors. */
 final class MessageCodec {
-    /** A prototype for each message type, used for decoding. Its field values are ignored. */
+    /**
+     * One dummy message for each type code. To decode a message, the codec calls {@link
+     * Message#transfer} on the dummy, which returns a message of the same type read from the
+     * packet.
+     */
     private static final Map<Byte, Message> EXAMPLES = new HashMap<>();
 
     private static final Map<Class<?>, Byte> TYPES = new HashMap<>();
@@ -59,7 +63,10 @@ final class MessageCodec {
         TYPES.put(example.getClass(), (byte) type);
     }
 
-    /** Writes the body and returns the type. */
+    /**
+     * Writes the body of the message, and returns the code that identifies the message's type in
+     * the packet header.
+     */
     static byte write(Bytes out, Message message) {
         message.transfer(out);
         return TYPES.getOrDefault(message.getClass(), (byte) 0);
@@ -95,7 +102,10 @@ final class MessageCodec {
                 transfer(bytes, traffic.sinceReceived()));
     }
 
-    /** Writes or reads a duration, encoded as milliseconds plus 1, or as 0 for null. */
+    /**
+     * Writes a duration, or reads one if {@code bytes} was created for reading. It is encoded as
+     * its milliseconds plus 1, so that 0 can stand for null.
+     */
     private static @Nullable Duration transfer(Bytes bytes, @Nullable Duration age) {
         long value = bytes.varint(age == null ? 0 : age.toMillis() + 1);
         return value == 0 ? null : Duration.ofMillis(value - 1);

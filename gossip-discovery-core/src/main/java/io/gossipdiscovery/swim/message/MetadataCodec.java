@@ -14,13 +14,19 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * Node metadata as bytes: {@code labels · count varint · (length varint · instance)*}. A later
- * version can append fields to an instance: readers skip what they do not know.
+ * Converts node metadata to and from bytes. The labels come first, then the number of instances,
+ * then each instance preceded by its length. The number and the lengths are variable-length
+ * integers.
+ *
+ * <p>A later version can append fields to an instance: readers skip what they do not know.
  */
 public final class MetadataCodec {
     private static final Instance ANY_INSTANCE = Instance.of("service", "id", "host", 0);
 
-    /** Sizes of the buffers to try. Most metadata fits the first one. */
+    /**
+     * The size of encoded metadata is not known in advance, so encoding tries buffers of these
+     * sizes in order. Most metadata fits the first one.
+     */
     private static final int[] BUFFER_BYTES = {1024, Limits.NODE_METADATA_BYTES};
 
     private MetadataCodec() {}

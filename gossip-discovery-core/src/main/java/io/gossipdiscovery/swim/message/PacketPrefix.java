@@ -11,7 +11,11 @@ import java.nio.ByteBuffer;
 public final class PacketPrefix {
     private static final int BYTES = 16;
 
-    /** Offset at which decrypted content must be placed. Its first byte is the message type. */
+    /**
+     * Encryption omits the fixed-size start of a packet (its prefix), except for the message type.
+     * Decrypted bytes, which begin with that type, must be placed at this offset to leave room for
+     * {@link #restore} to rebuild the prefix.
+     */
     public static final int CONTENT_AT = BYTES - 1;
 
     private final long clusterTag;
@@ -20,14 +24,24 @@ public final class PacketPrefix {
         clusterTag = WireFormat.clusterTag(cluster);
     }
 
-    /** Copies the type of a packet and all that follows its prefix into an array. */
+    /**
+     * Copies the parts of a packet that get encrypted: the type byte, then everything after the
+     * 16-byte prefix.
+     *
+     * @param at index in {@code target} of the first byte to write
+     */
     public static void copyContent(ByteBuffer packet, byte[] target, int at) {
         int contentAt = packet.position() + CONTENT_AT;
         packet.get(contentAt, target, at, packet.limit() - contentAt);
         target[at] = packet.get(packet.position() + WireFormat.TYPE_AT);
     }
 
-    /** Rebuilds the prefix of a decrypted packet whose content starts at {@link #CONTENT_AT}. */
+    /**
+     * Restores the header fields that encrypted packets omit (magic number, version, checksum and
+     * cluster tag), so that a decrypted packet can be parsed like an unencrypted one.
+     *
+     * @param packet holds the decrypted content from offset {@link #CONTENT_AT}; modified in place
+     */
     public ByteBuffer restore(byte[] packet) {
         byte type = packet[CONTENT_AT];
         ByteBuffer bytes = ByteBuffer.wrap(packet);

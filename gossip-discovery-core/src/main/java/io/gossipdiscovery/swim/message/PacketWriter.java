@@ -26,9 +26,11 @@ public final class PacketWriter {
     }
 
     /**
-     * Begins a packet.
+     * Starts a new packet by writing its header and message. Rumors can be added afterwards.
      *
-     * @param targetGeneration taken from the receiver's id, or {@link WireFormat#ANY_GENERATION}
+     * @param targetGeneration the generation in the receiver's id, which tells it from other
+     *     processes that used the same address, or {@link WireFormat#ANY_GENERATION} for any
+     *     process there
      */
     public void begin(NodeId sender, long targetGeneration, Message message) {
         hasRumors = false;

@@ -27,13 +27,19 @@ public enum Rejection {
     TYPE,
     /** Has a valid header, but its contents are invalid. */
     MALFORMED,
-    /** Contains a counter above {@link WireFormat#MAX_COUNTER}. */
+    /**
+     * A number that orders a member's updates, such as its incarnation or metadata version, exceeds
+     * {@link WireFormat#MAX_COUNTER}.
+     */
     COUNTER_TOO_HIGH,
-    /** Larger than the limit of its transport. */
+    /** The packet exceeds the maximum size for the transport (UDP or TCP) by which it arrived. */
     OVERSIZED,
     /** Addressed to another process at this address, such as the one before a restart. */
     WRONG_GENERATION,
-    /** Names this node's address as its sender, for example because a seed is this node itself. */
+    /**
+     * The packet's sender has this node's own address, for example because this node is in its own
+     * seed list.
+     */
     OWN_ADDRESS,
     /** Outdated, because it waited in the socket buffer during a long process pause. */
     STALE,

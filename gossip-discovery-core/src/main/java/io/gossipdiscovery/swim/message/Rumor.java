@@ -36,7 +36,10 @@ public sealed interface Rumor {
             return null;
         }
 
-        /** Seconds since the member died or left, otherwise 0. {@link #compareTo} ignores them. */
+        /**
+         * Returns the seconds since the member died or left, or 0 for a live member. The age does
+         * not affect which of two rumors wins in {@link #compareTo}.
+         */
         default long ageSeconds() {
             return 0;
         }
@@ -68,7 +71,10 @@ public sealed interface Rumor {
         }
     }
 
-    /** The member did not answer the reporter. */
+    /**
+     * A rumor that a member may have failed, because it did not answer a probe by the node {@code
+     * reporter}.
+     */
     record Suspect(NodeId about, long incarnation, NodeId reporter, FailureEvidence evidence)
             implements StatusRumor {
         /** Creates a rumor that the member is suspect because it did not reply to a probe. */

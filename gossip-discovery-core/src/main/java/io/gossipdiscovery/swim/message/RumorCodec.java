@@ -9,8 +9,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Writes and reads rumors: {@code kind 1 · length varint · content}. Senders encode a rumor once
- * and copy the bytes into each packet.
+ * Converts rumors to and from bytes. A rumor consists of one byte for its kind, the length of its
+ * content as a variable-length integer, and the content. Senders encode a rumor once and copy the
+ * bytes into each packet.
  */
 public final class RumorCodec {
     /**
@@ -22,7 +23,11 @@ public final class RumorCodec {
     /** Maximum bytes for the kind and length fields that precede a rumor's content. */
     private static final int MAX_PREFIX_BYTES = 4;
 
-    /** Prototypes for decoding, indexed by {@code kind - 1}. Their field values are ignored. */
+    /**
+     * One placeholder rumor of each kind, in the order of the kind codes, which start at 1. A rumor
+     * is decoded by calling {@code transfer} on the placeholder of its kind, whose field values are
+     * ignored.
+     */
     private static final List<Rumor> EXAMPLES =
             List.of(
                     new Rumor.Alive(Bytes.ANY_NODE, 0),

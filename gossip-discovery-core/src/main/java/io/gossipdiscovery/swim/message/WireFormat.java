@@ -23,7 +23,10 @@ public final class WireFormat {
     /** Maximum size of a packet that travels by TCP. */
     public static final int MAX_TCP_BYTES = 256 * 1024;
 
-    /** Addresses a packet to whichever process is running at the destination address. */
+    /**
+     * A packet normally names its receiver's generation, a number that changes with each restart.
+     * This value addresses whichever process is running at the destination instead.
+     */
     public static final long ANY_GENERATION = 0;
 
     /**
@@ -32,7 +35,10 @@ public final class WireFormat {
      */
     public static final long MAX_COUNTER = 1L << 62;
 
-    /** A sync request hashes the member list in 2^6 to 2^9 separate groups (buckets). */
+    /**
+     * To find where two member lists differ, a sync request splits the members into groups
+     * (buckets) and hashes each. This is the base-2 logarithm of the minimum number of groups.
+     */
     public static final int MIN_BUCKET_BITS = 6;
 
     public static final int MAX_BUCKET_BITS = 9;
@@ -50,7 +56,10 @@ public final class WireFormat {
 
     private WireFormat() {}
 
-    /** Returns the 64 bits that mark the packets of a cluster: FNV-1a of its name, mixed. */
+    /**
+     * Returns the 64-bit tag that tells a cluster's packets from those of other clusters. It is the
+     * FNV-1a hash of the cluster name, passed through {@link #mix}.
+     */
     public static long clusterTag(String cluster) {
         long hash = 0xcbf29ce484222325L;
         for (byte b : cluster.getBytes(StandardCharsets.UTF_8)) {

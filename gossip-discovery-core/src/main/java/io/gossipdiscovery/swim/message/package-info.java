@@ -1,4 +1,4 @@
-/** Messages and rumors between nodes, and their bytes. */
+/** The messages and rumors that nodes exchange, and their binary encoding. */
 @NullMarked
 package io.gossipdiscovery.swim.message;
 

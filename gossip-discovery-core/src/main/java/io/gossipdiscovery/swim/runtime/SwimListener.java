@@ -97,22 +97,39 @@ public interface SwimListener {
     /** An application has published an event. */
     default void eventReceived(UserEvent event) {}
 
-    /** This node can no longer get some events of a publisher. */
+    /**
+     * This node missed some application events that a member published, and can no longer fetch
+     * them.
+     */
     default void eventsLost(EventsLost lost) {}
 
-    /** A question has arrived for this application. Reply with {@code Swim.answer}. */
+    /**
+     * A node has sent a request (question) that the local application should answer. Reply with
+     * {@code Swim.answer}.
+     */
     default void questionReceived(NodeId asker, Message.Question question) {}
 
     /**
-     * A member has answered a question of this node.
+     * Called when a member answers a question (an application request that expects an answer) that
+     * this node sent.
      *
-     * @param payload null if the application of the member has no answer
+     * @param sequence the number that identifies the question
+     * @param payload the answer, or null if the member's application has none
      */
     default void answerReceived(long sequence, NodeId member, byte @Nullable [] payload) {}
 
-    /** All members have answered a question of this node, or the question timed out. */
+    /**
+     * A request (question) of the local application has ended, because all recipients have answered
+     * or it timed out.
+     *
+     * @param sequence identifies the request
+     * @param missing the members that did not answer
+     */
     default void questionEnded(long sequence, List<NodeId> missing) {}
 
-    /** All copies of this node's leave message have been sent. The node can stop. */
+    /**
+     * This node has announced that it is leaving, and has finished repeating that message against
+     * packet loss. It can now be stopped.
+     */
     default void leaveCompleted() {}
 }

@@ -16,7 +16,10 @@ public final class Timers {
     /** A time before all others, for things that have not happened yet. */
     public static final long NEVER = Long.MIN_VALUE / 2;
 
-    /** If a timer fires late by t, the machine is considered overloaded for t times this. */
+    /**
+     * A timer that fires late suggests that the machine is overloaded. The machine then counts as
+     * overloaded for a period of this many times the timer's delay.
+     */
     private static final int BUSY_FACTOR = 10;
 
     private final TreeMap<Timer, Runnable> timers = new TreeMap<>();
@@ -113,7 +116,10 @@ public final class Timers {
         return timers.isEmpty() ? NO_DEADLINE : timers.firstKey().deadlineNanos + offsetNanos;
     }
 
-    /** A handle for canceling or rescheduling an action. A new timer is not set. */
+    /**
+     * A handle for canceling or rescheduling an action. A newly created timer has no action
+     * scheduled.
+     */
     public static final class Timer implements Comparable<Timer> {
         private long deadlineNanos;
         private long sequence;

@@ -16,22 +16,41 @@ import org.jspecify.annotations.Nullable;
  * member list. While many nodes start, it waits for a stable hash to avoid repeated syncs.
  */
 final class CatchUp {
-    /** Number of pings to a seed per sync interval, in a small cluster. */
+    /**
+     * After joining, this node pings a seed repeatedly to check whether their member lists match.
+     * This is the number of pings per sync interval; clusters above {@link #SMALL_CLUSTER} use
+     * fewer.
+     */
     private static final int ROUNDS_PER_INTERVAL = 8;
 
-    /** Above this cluster size, each node pings the seed less often to limit the seed's load. */
+    /**
+     * After joining, each node repeatedly pings a seed to compare member lists. Above this cluster
+     * size, the pause between pings grows with the cluster, to limit the seed's load.
+     */
     private static final int SMALL_CLUSTER = 128;
 
-    /** Maximum number of pings to a seed after this node joins or a burst of joins ends. */
+    /**
+     * After this node joins, or a burst of joins ends, it pings a seed repeatedly to find out
+     * whether it has missed any members. This is the maximum number of those pings.
+     */
     private static final int MAX_ROUNDS = 80;
 
-    /** Maximum number of further pings to a seed once a peer reports the same member list. */
+    /**
+     * After joining, this node repeatedly pings a seed to compare member lists. Once any peer
+     * reports the same list as this node's, at most this many more pings are sent.
+     */
     private static final int LAST_ROUNDS = 8;
 
-    /** Maximum times in a row a sync is postponed because the seed's member list changed. */
+    /**
+     * While many nodes are joining, this node postpones syncing until the seed's member list stops
+     * changing. After this many postponements in a row, it syncs anyway.
+     */
     private static final int MAX_CHANGES = 5;
 
-    /** Each unanswered ping doubles the pause between pings, at most this many times. */
+    /**
+     * After joining, this node pings a seed repeatedly to compare their member lists. Each
+     * unanswered ping doubles the pause before the next one, at most this many times.
+     */
     private static final int MAX_BACKOFF = 3;
 
     private final SwimContext context;
@@ -42,7 +61,9 @@ final class CatchUp {
     private int roundsLeft;
     private int backoff;
 
-    /** The member that was pinged last, or null once it has replied. */
+    /**
+     * The member that was last pinged for the hash of its member list, or null once it has replied.
+     */
     private @Nullable NodeId asked;
 
     private long lastHash;
@@ -59,7 +80,10 @@ final class CatchUp {
         return roundsLeft > 0;
     }
 
-    /** Starts pinging a seed periodically, or resets the number of remaining pings. */
+    /**
+     * Starts pinging a seed periodically, to find out whether its member list differs from this
+     * node's. The number of pings is limited, and calling this method again restarts the count.
+     */
     void start() {
         roundsLeft = MAX_ROUNDS;
         if (!round.isSet()) {
@@ -67,7 +91,11 @@ final class CatchUp {
         }
     }
 
-    /** Records the member list hash that a peer sent. Returns whether to sync with it now. */
+    /**
+     * Handles the hash of a peer's member list, and returns whether to sync with that peer now.
+     * That is the case if it is the peer just pinged and its list differs from this node's. While
+     * many nodes are starting, the sync is postponed a few times if the hash keeps changing.
+     */
     boolean hashReceived(NodeId node, long viewHash) {
         boolean areEqual = viewHash == members.viewHash();
 

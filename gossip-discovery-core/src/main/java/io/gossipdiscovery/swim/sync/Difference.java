@@ -16,7 +16,11 @@ import java.util.List;
  */
 record Difference(int bucket, List<MemberState> members, boolean isWholeBucket) {
 
-    /** Compares the hashes in a request with the members of this node. */
+    /**
+     * Finds the member data that the sender of a sync request may lack. The request splits the
+     * member list into groups (buckets) and holds a hash for each. Returns one result for each
+     * bucket in which this node's members differ.
+     */
     static List<Difference> find(MemberList members, Message.SyncRequest request) {
         List<List<MemberState>> buckets = new ArrayList<>();
         request.bucketHashes().forEach(hash -> buckets.add(new ArrayList<>()));
@@ -36,8 +40,12 @@ record Difference(int bucket, List<MemberState> members, boolean isWholeBucket) 
     }
 
     /**
-     * Returns the length of the longest list prefix that hashes to {@code otherHash}, or -1.
-     * Members are in the order of their arrival, and a node usually lacks only the latest ones.
+     * Finds how many members at the start of the list the other node already knows, so that only
+     * the rest need to be sent. The list is in order of arrival, and a node usually lacks only the
+     * latest members.
+     *
+     * @return the largest count of leading members whose combined hash is {@code otherHash}, or -1
+     *     if no count matches
      */
     private static int countKnown(List<MemberState> members, short otherHash, long salt) {
         int known = ViewDigest.hash(0, salt) == otherHash ? 0 : -1;

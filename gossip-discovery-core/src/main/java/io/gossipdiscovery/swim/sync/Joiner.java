@@ -23,10 +23,17 @@ public final class Joiner {
     /** Maximum number of seeds, and of former members, pinged in one join attempt. */
     static final int MAX_ADDRESSES_PER_ROUND = 16;
 
-    /** The pause between searches for lost peers grows by one interval per this many members. */
+    /**
+     * Each node periodically pings lost peers in case they are reachable again. To limit that
+     * traffic in a large cluster, the pause grows by one rejoin interval for each group of this
+     * many members.
+     */
     private static final int MEMBERS_PER_INTERVAL = 32;
 
-    /** While this node has no peers, every n-th join attempt uses TCP in case UDP is blocked. */
+    /**
+     * While this node has no peers, one in this many join attempts uses TCP, in case UDP is
+     * blocked.
+     */
     private static final int ROUNDS_PER_TCP_ROUND = 3;
 
     private static final int INITIAL_ROUNDS = 10;
@@ -110,7 +117,10 @@ public final class Joiner {
         addresses.forEach(address -> sender.pingAddress(transport, address));
     }
 
-    /** Returns the addresses of dead members or, if none is listed, of members removed earlier. */
+    /**
+     * Returns addresses to ping in case a network partition has healed. These belong to the dead
+     * members or, if there are none, to members that were removed from the member list.
+     */
     private List<Address> formerMembers() {
         List<Address> dead =
                 members.all().stream()

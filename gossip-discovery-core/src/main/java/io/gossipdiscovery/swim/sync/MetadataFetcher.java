@@ -19,12 +19,15 @@ import java.util.Map;
 
 /** Requests a member's metadata when a packet mentions a version that this node lacks. */
 final class MetadataFetcher {
-    /** Maximum number of members in a request by UDP, as the answer has only a few packets. */
+    /**
+     * Maximum number of members whose metadata one UDP request asks for. The limit is low because
+     * the answer must fit into a few packets.
+     */
     private static final int MAX_OWNERS_BY_UDP = 32;
 
     /**
-     * Maximum number of members in a TCP request. Metadata of further members is requested when its
-     * version is announced again.
+     * Maximum number of members whose metadata one TCP request asks for. The remaining metadata is
+     * requested when a later packet mentions its version again.
      */
     private static final int MAX_OWNERS_BY_TCP = 4_096;
 
@@ -32,7 +35,10 @@ final class MetadataFetcher {
     private final Membership membership;
     private final PacketSender sender;
 
-    /** The time of the last request for a member's metadata, by address. Oldest first. */
+    /**
+     * When this node last requested each member's metadata, keyed by the member's address, oldest
+     * first. Prevents repeating a request within one sync interval.
+     */
     private final Map<Address, Long> requestedNanos = new LinkedHashMap<>();
 
     MetadataFetcher(SwimContext context, Membership membership, PacketSender sender) {
@@ -41,7 +47,12 @@ final class MetadataFetcher {
         this.sender = sender;
     }
 
-    /** Requests missing metadata from the sender of a packet that lists only its version. */
+    /**
+     * Requests metadata that a packet mentions only by version number and that this node lacks. The
+     * request goes to the packet's sender.
+     *
+     * @param isUdpOnly whether to avoid TCP, which limits the request to fewer members
+     */
     void fetch(Packet packet, boolean isUdpOnly) {
         List<NodeId> missing = new ArrayList<>();
         for (Rumor rumor : packet.rumors()) {

@@ -24,22 +24,35 @@ import java.util.Map;
  * seem to lack it, a few at a time, and sends them the metadata again.
  */
 public final class PropagationTracker {
-    /** Maximum number of pending {@link #await} calls. Further calls complete immediately. */
+    /**
+     * Maximum number of {@link #await} calls that may be waiting for members to receive this node's
+     * metadata. Further calls report the current progress without waiting.
+     */
     static final int MAX_WAITS = 1024;
 
     /** Pause between rounds of pings that ask members which metadata version they hold. */
     static final long ROUND_NANOS = 20_000_000L;
 
-    /** Each batch pings 1/n of the live members, bounded by MIN_PINGS and MAX_PINGS. */
+    /**
+     * Members are pinged in batches to learn whether they have this node's metadata. The batch size
+     * is the number of live members divided by this value, kept between {@link #MIN_PINGS} and
+     * {@link #MAX_PINGS}.
+     */
     private static final int ROUNDS_FOR_ALL = 8;
 
     private static final int MIN_PINGS = 16;
     private static final int MAX_PINGS = 64;
 
-    /** Number of pings to one member before exponential backoff starts. */
+    /**
+     * A member is pinged repeatedly until it confirms that it has this node's latest metadata.
+     * After this many pings, the pause between them starts to double.
+     */
     private static final int PROMPT_PINGS = 8;
 
-    /** Maximum number of times that the pause between pings is doubled. */
+    /**
+     * A member is pinged repeatedly until it confirms that it has this node's latest metadata. The
+     * pause between these pings doubles at most this many times.
+     */
     private static final int MAX_BACKOFF = 3;
 
     private final SwimContext context;
@@ -49,7 +62,10 @@ public final class PropagationTracker {
     private final List<Wait> waits = new ArrayList<>();
     private final Map<NodeId, Holder> holders = new HashMap<>();
 
-    /** This node's id when {@link #holders} was filled. A new id invalidates that map. */
+    /**
+     * The id that this node had when members confirmed its metadata. If this node takes a new id,
+     * the confirmations in {@link #holders} no longer apply and are cleared.
+     */
     private @Nullable NodeId owner;
 
     private final Timer round = new Timer();
@@ -62,8 +78,11 @@ public final class PropagationTracker {
     }
 
     /**
-     * Calls {@code visibilityReached} once a fraction of the live members has the latest metadata,
-     * or after the timeout. Does not block.
+     * Starts waiting for this node's latest metadata to spread, without blocking. Calls the
+     * listeners' {@code visibilityReached} once enough members have it, or after the timeout.
+     *
+     * @param waitId identifies this wait in the callback
+     * @param fraction share of the other live members that must have the metadata, from 0 to 1
      */
     public void await(long waitId, double fraction, long timeoutNanos) {
         Wait wait = new Wait(waitId, fraction, membership.localMember().latestVersion());
@@ -84,7 +103,10 @@ public final class PropagationTracker {
         }
     }
 
-    /** Ends all pending {@link #await} calls and reports how many members have the metadata. */
+    /**
+     * Stops waiting for this node's metadata to spread. Each pending {@link #await} call ends and
+     * reports how many members have received the metadata so far.
+     */
     public void stop() {
         List.copyOf(waits).forEach(this::end);
     }
@@ -206,15 +228,19 @@ public final class PropagationTracker {
         }
 
         /**
-         * Returns the awaited metadata version, capped at this node's latest version. The latest
-         * version can decrease if an unsent change is undone or this node gets a new id.
+         * Returns the version of this node's metadata that a member must hold to count as up to
+         * date for this wait. It is capped at this node's latest version, which can decrease if an
+         * unsent change is undone or this node gets a new id.
          */
         private long neededVersion() {
             return Math.min(version, membership.localMember().latestVersion());
         }
     }
 
-    /** The version of this node's metadata that a member holds, and the pings sent to it. */
+    /**
+     * Tracks which version of this node's metadata one member has, and how often and when the
+     * member was pinged to find that out.
+     */
     private static final class Holder {
         private long version;
         private int pings;

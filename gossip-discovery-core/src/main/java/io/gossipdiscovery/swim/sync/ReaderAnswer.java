@@ -36,7 +36,7 @@ public final class ReaderAnswer {
         this.client = client;
     }
 
-    /** Returns all members with their metadata. */
+    /** Returns the packets that tell a read-only client the status and metadata of all members. */
     public List<ByteBuffer> view() {
         PacketWriter packet = begin(new Message.View(0, false));
         for (MemberState member : members.all()) {
@@ -61,10 +61,12 @@ public final class ReaderAnswer {
     }
 
     /**
-     * Returns a report of each member's status and latest UDP and TCP traffic with this node.
+     * Returns the packets that tell a read-only client about members: their status and their latest
+     * UDP and TCP traffic with this node.
      *
-     * @param about the member to report, or null for all without their history
-     * @param history returns what happened to a member
+     * @param about address of the one member to report, including its history. If null, the report
+     *     covers the other members of the cluster and omits their histories
+     * @param history looks up what happened to the member at an address
      */
     public List<ByteBuffer> report(
             @Nullable Address about, Function<Address, List<String>> history) {

@@ -24,10 +24,17 @@ import org.jspecify.annotations.Nullable;
  * gossip has had time to arrive, the two nodes exchange the differing entries.
  */
 public final class Sync {
-    /** Each sync that changes nothing doubles the pause, at most this many times. */
+    /**
+     * To avoid repeating useless syncs of the member list, each sync that changes nothing doubles
+     * the pause before the next one. This is the maximum number of doublings.
+     */
     private static final int MAX_BACKOFF = 5;
 
-    /** After this many sync intervals of differing member lists, stop waiting for gossip. */
+    /**
+     * When member lists differ, this node normally lets gossip settle before it syncs. If its list
+     * has matched no peer's for this many sync intervals, it syncs even though changes still
+     * arrive.
+     */
     private static final int MAX_INTERVALS_WITHOUT_MATCH = 2;
 
     private final SwimContext context;
@@ -78,14 +85,18 @@ public final class Sync {
         return lastEqualViewNanos;
     }
 
-    /** Whether this node joined recently, or many other nodes did. */
+    /**
+     * Returns whether this node is still polling a seed for members that it may have missed. It
+     * does so for a while after it joins, and when many other nodes join at once.
+     */
     public boolean isCatchingUp() {
         return catchUp.isRunning();
     }
 
     /**
-     * Adds an unknown sender as a member, and syncs with a new or restarted sender if allowed now.
-     * On first contact or during a burst of joins, also starts polling a seed for changes.
+     * Handles the first packet from a process: adds it as a member and, unless a sync ran recently,
+     * exchanges member lists with it. Also starts {@link CatchUp} if this node is new or many nodes
+     * are starting.
      */
     public void addSender(Packet packet) {
         NodeId node = packet.sender();
@@ -116,8 +127,8 @@ public final class Sync {
     }
 
     /**
-     * Sends this node's changed metadata directly to the peer it last synced with. Does so only
-     * while it knows no live peer or many nodes are starting, when gossip may be skipped.
+     * If this node's own metadata has changed, sends it to the seed. This replaces gossip while
+     * this node is still joining, or while many nodes start at once.
      */
     public void memberChanged(MemberChange change) {
         boolean isOwnMetadata =
@@ -129,7 +140,11 @@ public final class Sync {
         }
     }
 
-    /** Handles sync messages, and checks the member list hash in pings, acks and pulls. */
+    /**
+     * Handles the messages with which nodes synchronize their member lists. Pings, acks and
+     * requests for gossip carry a hash of the sender's list; if it differs from this node's hash, a
+     * sync may be started.
+     */
     public void handle(Packet packet) {
         Message message = packet.message();
         NodeId from = packet.sender();
@@ -193,7 +208,10 @@ public final class Sync {
         }
     }
 
-    /** Schedules a ping to compare member list hashes again without waiting for a probe. */
+    /**
+     * Called when a peer's member list differs from this node's, but it is too early to sync.
+     * Schedules a ping to compare the lists' hashes again, rather than waiting for the next probe.
+     */
     private void scheduleComparison(NodeId node) {
         long settledNanos = membership.lastChangeNanos() + config.quietNanos();
         long pauseEndNanos = startedNanos + (config.intervalNanos() << fruitlessSyncs);
@@ -229,7 +247,10 @@ public final class Sync {
         sender.sendSyncRequest(transport, node, exchange.request(), catchUp.isRunning());
     }
 
-    /** Answers a sync reply, already merged, with the member data that its sender lacks. */
+    /**
+     * Handles a peer's reply to this node's sync request by sending the member data that the peer
+     * lacks. The data in the reply has already been merged into this node's member list.
+     */
     private void handleReply(Packet packet, Message.SyncReply reply) {
         if (exchange != null && !membership.localMember().isLeaving()) {
             exchange.handleReply(packet, reply);

@@ -27,11 +27,11 @@ import java.util.Set;
 final class SyncExchange {
     /** Transports for a sync request and its reply. Each retry uses the next option. */
     enum Path {
-        /** Request by UDP, reply by UDP or, if it is large, by TCP. */
+        /** The request is sent over UDP. The reply also uses UDP, or TCP if it is large. */
         ANY,
-        /** Request and reply by UDP, as TCP may be blocked. */
+        /** Both the sync request and its reply are sent by UDP, because TCP may be blocked. */
         UDP_ONLY,
-        /** Request and reply by TCP, as UDP may be blocked. */
+        /** Both the sync request and its reply are sent by TCP, in case UDP is blocked. */
         TCP_ONLY;
 
         static Path ofAttempt(int attempt) {
@@ -127,7 +127,10 @@ final class SyncExchange {
         send(packet.sender(), statuses, withMetadata);
     }
 
-    /** Returns the status of each member about which the packet has an outdated rumor. */
+    /**
+     * Finds the members whose status in the packet is outdated. Returns their current statuses as
+     * encoded rumors, to be sent back to the packet's sender.
+     */
     private List<byte[]> corrections(Packet packet) {
         List<byte[]> statuses = new ArrayList<>();
         for (Rumor rumor : packet.rumors()) {

@@ -27,7 +27,10 @@ final class SyncResponder {
     /** Maximum number of UDP packets in an answer. Larger answers travel by TCP. */
     static final int MAX_UDP_PACKETS = 4;
 
-    /** Maximum number of bytes that this node sends in answers per second. */
+    /**
+     * Maximum number of bytes per second that this node sends in reply to other nodes' requests for
+     * member list entries and metadata.
+     */
     static final long BYTES_PER_SECOND = 8L << 20;
 
     /** Maximum size of a metadata rumor, not counting the metadata itself. */
@@ -90,10 +93,11 @@ final class SyncResponder {
     }
 
     /**
-     * Sends the differing members. Members of one hash bucket stay in one packet, because the
-     * receiver assumes that this node lacks any member missing from the bucket.
+     * Answers a sync request with the members on which the two nodes differ. Members that were
+     * hashed as one group (bucket) stay in one packet, because the receiver assumes that this node
+     * lacks any member missing from the group.
      *
-     * @return false if nothing was sent because the answer is too large for UDP; retry by TCP
+     * @return false if nothing was sent because the answer is too large for UDP and needs TCP
      */
     private boolean answer(
             TransportKind transport,
@@ -139,12 +143,18 @@ final class SyncResponder {
         return true;
     }
 
-    /** The contents of one packet of an answer. */
+    /**
+     * The contents of one packet of a sync reply.
+     *
+     * @param wholeBuckets the groups of members that this packet lists completely. Of other groups,
+     *     it lists only the members that the requester lacks
+     */
     private record Part(BitSet wholeBuckets, List<byte[]> rumors) {}
 
     /**
-     * Returns the status and metadata of each member. Once {@code maxMetadataBytes} is exceeded,
-     * includes only metadata versions.
+     * Encodes the status of each member that the other node may lack, and the metadata of the live
+     * ones. Once the metadata exceeds {@code maxMetadataBytes} in total, only its version number is
+     * included, to keep the reply small.
      */
     private List<byte[]> rumors(Difference difference, long maxMetadataBytes) {
         List<byte[]> rumors = new ArrayList<>();

@@ -19,7 +19,8 @@ final class ViewDigest {
     private ViewDigest() {}
 
     /**
-     * Returns log2 of the number of hash buckets into which a sync request groups the members.
+     * To find where two member lists differ, a sync request groups the members into buckets and
+     * carries one hash for each. Returns the base-2 logarithm of the number of buckets to use.
      *
      * @param roomBytes maximum size of the hashes of all buckets together
      */
@@ -47,7 +48,13 @@ final class ViewDigest {
         return count;
     }
 
-    /** Groups the members into buckets by address and returns one hash per bucket. */
+    /**
+     * Groups the members into buckets by address and returns one hash per bucket. Two nodes compare
+     * these hashes to find where their member lists differ.
+     *
+     * @param bucketBits base-2 logarithm of the number of buckets
+     * @param salt differs for each sync, so that a hash collision does not repeat
+     */
     static List<Short> hashes(MemberList members, int bucketBits, long salt) {
         long[] sums = new long[1 << bucketBits];
         for (MemberState member : members.all()) {
@@ -60,7 +67,13 @@ final class ViewDigest {
         return hashes;
     }
 
-    /** Reduces the sum of several members' hashes to a salted 16-bit hash. */
+    /**
+     * Returns the 16-bit hash by which two nodes compare one group of members during a sync.
+     *
+     * @param sum sum of the hashes of the members in the group
+     * @param salt random number chosen for this sync, so that a hash collision is unlikely to hide
+     *     the same difference again
+     */
     static short hash(long sum, long salt) {
         return (short) WireFormat.mix(sum ^ salt);
     }

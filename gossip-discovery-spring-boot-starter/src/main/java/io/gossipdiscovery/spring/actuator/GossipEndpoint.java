@@ -31,8 +31,11 @@ public final class GossipEndpoint {
     private final OutlierEjection ejection;
 
     /**
+     * Creates the actuator endpoint that reports on the given node.
+     *
      * @param registry supplies the instance statuses that an operator set manually; may be null
-     * @param ejection tracks the instances that the load balancer avoids after failed calls
+     * @param ejection tracks the instances that the load balancer temporarily skips after failed
+     *     calls
      */
     public GossipEndpoint(
             GossipNode node, @Nullable GossipServiceRegistry registry, OutlierEjection ejection) {
@@ -146,7 +149,10 @@ public final class GossipEndpoint {
                 || member.instances().stream().anyMatch(instance -> instance.id().equals(text));
     }
 
-    /** Reports failed calls to the member, or null. Covers only the first affected instance. */
+    /**
+     * Describes this application's failed calls to a member's service instances, or returns null if
+     * none are recorded. If several instances had failures, only the first is described.
+     */
     private @Nullable CallReport calls(Optional<Member> member) {
         return member.stream()
                 .flatMap(it -> it.instances().stream())

@@ -27,6 +27,8 @@ public final class GossipHealthIndicator implements HealthIndicator {
     private final Status isolated;
 
     /**
+     * Creates an indicator that reports the health of the given node.
+     *
      * @param isolated status to report while this node has peers but none of them replies
      */
     public GossipHealthIndicator(GossipNode node, Status isolated) {

@@ -34,6 +34,10 @@ public final class HealthGroupWatcher implements SmartLifecycle {
     private InstanceStatus last = InstanceStatus.UP;
 
     /**
+     * Creates a watcher that lets an actuator health group determine the registered status of this
+     * application.
+     *
+     * @param group name of the health group
      * @throws InvalidGossipPropertyException if there is no health endpoint
      */
     public HealthGroupWatcher(
@@ -54,6 +58,8 @@ public final class HealthGroupWatcher implements SmartLifecycle {
     }
 
     /**
+     * Starts checking the health group periodically on a background thread.
+     *
      * @throws InvalidGossipPropertyException if the group does not exist
      */
     @Override

@@ -15,7 +15,11 @@ import java.util.function.Consumer;
  * began.
  */
 final class SharedCache {
-    /** Number of hash buckets for cache keys. Evictions are tracked per bucket to bound memory. */
+    /**
+     * Evictions are tracked to detect values that became stale while they were being computed. To
+     * bound memory, keys are hashed into this many groups, and only each group's last eviction is
+     * tracked.
+     */
     private static final int GROUPS = 1024;
 
     private final Cache local;
@@ -24,6 +28,8 @@ final class SharedCache {
     private final AtomicLongArray lastOfGroup = new AtomicLongArray(GROUPS);
 
     /**
+     * Wraps a local cache so that its evictions can be shared with other instances.
+     *
      * @param others sends an eviction to all other instances
      */
     SharedCache(Cache local, Consumer<Eviction> others) {
@@ -35,18 +41,31 @@ final class SharedCache {
         return local;
     }
 
-    /** Returns the sequence number of the latest eviction. */
+    /**
+     * Returns the sequence number of the latest eviction. Callers read it before loading a value,
+     * so that they can drop the value if its key was evicted during the load.
+     */
     long lastEviction() {
         return lastNumber.get();
     }
 
-    /** Stores a value, then removes it if evictions after {@code lastEviction} may affect it. */
+    /**
+     * Stores a value that was just loaded. If the key may have been evicted during the load, the
+     * value could be stale and is removed again.
+     *
+     * @param lastEviction result of {@link #lastEviction()} before the load began
+     */
     void put(Object key, @Nullable Object value, long lastEviction) {
         local.put(key, value);
         dropIfEvicted(key, lastEviction);
     }
 
-    /** Removes the key if it may have been evicted after eviction number {@code lastEviction}. */
+    /**
+     * Removes a value that could be stale because its key may have been evicted while it was
+     * loading.
+     *
+     * @param lastEviction result of {@link #lastEviction()} before the load began
+     */
     void dropIfEvicted(Object key, long lastEviction) {
         if (lastOfGroup.get(group(key)) > lastEviction) {
             local.evict(key);

@@ -65,7 +65,10 @@ final class SharedCacheUse implements Cache {
                 .whenComplete((value, error) -> cache.dropIfEvicted(key, before));
     }
 
-    /** Stores a value. A put without a prior lookup is an update, so peers evict their copy. */
+    /**
+     * Stores a value. If no lookup came first, the application is changing the value rather than
+     * loading it after a cache miss, so other instances are told to evict their outdated copy.
+     */
     @Override
     public void put(Object key, @Nullable Object value) {
         cache.put(key, value, lastEviction);

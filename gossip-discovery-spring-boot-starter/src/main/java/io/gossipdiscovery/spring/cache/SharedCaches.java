@@ -36,7 +36,10 @@ public final class SharedCaches implements AutoCloseable {
     private final ScheduledExecutorService retries = DaemonThreads.named("gossip-eviction-retries");
 
     /**
-     * @param names caches whose evictions reach all instances
+     * Creates the component that shares cache evictions with other instances through the given
+     * node.
+     *
+     * @param names names of the caches whose evictions reach all instances
      */
     public SharedCaches(GossipNode node, Collection<String> names) {
         this.node = node;

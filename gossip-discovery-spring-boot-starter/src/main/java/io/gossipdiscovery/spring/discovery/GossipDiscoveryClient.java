@@ -21,7 +21,10 @@ import java.util.stream.Stream;
  * Service names are not case-sensitive.
  */
 public final class GossipDiscoveryClient implements DiscoveryClient {
-    /** The lookup cache is cleared once its entries outnumber known services by more than this. */
+    /**
+     * The cache of instances by service can keep entries for services that no longer exist. It is
+     * cleared once its size exceeds the number of known services by more than this.
+     */
     private static final int MAX_OUTDATED = 64;
 
     private static final Logger log = LoggerFactory.getLogger(GossipDiscoveryClient.class);
@@ -55,6 +58,8 @@ public final class GossipDiscoveryClient implements DiscoveryClient {
     }
 
     /**
+     * Checks that this client is usable. Spring Cloud calls this for its health check.
+     *
      * @throws IllegalStateException if the node is stopped
      */
     @Override

@@ -27,7 +27,9 @@ public final class GossipServiceInstance implements ServiceInstance {
     private final Map<String, String> metadata;
 
     /**
-     * @throws IllegalArgumentException if host or scheme are invalid in a URI
+     * Wraps an instance for use by Spring Cloud.
+     *
+     * @throws IllegalArgumentException if the instance's host or scheme is not valid in a URI
      */
     public GossipServiceInstance(Instance instance) {
         this.instance = instance;

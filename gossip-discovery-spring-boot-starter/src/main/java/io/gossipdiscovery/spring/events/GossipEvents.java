@@ -39,7 +39,11 @@ public final class GossipEvents {
     private final EventThread thread = new EventThread("gossip-application-events");
 
     /**
+     * Creates the API through which this application exchanges events and requests with others.
+     *
+     * @param listeners passes received events to this application's event listeners
      * @param types types of events that this application publishes and receives
+     * @param handlers the beans that answer incoming requests
      */
     public GossipEvents(
             GossipNode node,
@@ -72,9 +76,11 @@ public final class GossipEvents {
     }
 
     /**
-     * Sends a question to all applications. The future completes when all have answered, or after
-     * the timeout.
+     * Sends a request to all applications in the cluster and collects their answers. The future
+     * completes when all have answered, or after the timeout.
      *
+     * @param question the request, which is sent as JSON to the {@link QuestionHandler} for its
+     *     class
      * @param answer type of the answers
      */
     public <T> CompletableFuture<Replies<T>> ask(
@@ -122,8 +128,9 @@ public final class GossipEvents {
     }
 
     /**
-     * The answers to a question.
+     * The answers to a request (a question) that was sent to the applications of the cluster.
      *
+     * @param answers the answer of each node that replied
      * @param missing members that did not answer in time, or whose handler failed
      */
     public record Replies<T>(Map<NodeId, T> answers, List<NodeId> missing) {}

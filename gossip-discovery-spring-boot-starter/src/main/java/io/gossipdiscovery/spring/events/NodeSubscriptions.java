@@ -20,7 +20,10 @@ public final class NodeSubscriptions implements SmartLifecycle {
     private List<Subscription> subscriptions = List.of();
 
     /**
+     * Creates a bean that holds message subscriptions while the application context runs.
+     *
      * @param phase {@link SmartLifecycle} phase in which to subscribe
+     * @param subscribe called on start; returns the subscriptions to end on stop
      */
     public NodeSubscriptions(
             GossipNode node, int phase, Function<Messaging, List<Subscription>> subscribe) {

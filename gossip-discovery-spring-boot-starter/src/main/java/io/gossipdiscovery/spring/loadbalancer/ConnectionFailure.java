@@ -41,7 +41,10 @@ enum ConnectionFailure {
     /** Maximum number of nested causes to look at. */
     private static final int MAX_CAUSES = 8;
 
-    /** Exceptions for a connection closed early. Uses names, as their libraries are optional. */
+    /**
+     * Class names of the exceptions that HTTP clients throw when a connection closes before the
+     * response arrives. Names are used because the client libraries may not be on the classpath.
+     */
     private static final Set<String> CLOSED_WITHOUT_RESPONSE =
             Set.of("NoHttpResponseException", "PrematureCloseException");
 

@@ -32,7 +32,10 @@ public final class OutlierEjection {
     private final Map<InstanceAddress, Long> lastAnswers = new LinkedHashMap<>();
 
     /**
-     * @param firstTime ejection duration after the first failure; zero turns ejection off
+     * Creates a tracker of the instances that the load balancer avoids after failed calls.
+     *
+     * @param firstTime how long an instance is avoided after its first failure; zero means that
+     *     none is ever avoided
      */
     public OutlierEjection(Duration firstTime) {
         this(firstTime, System::nanoTime);
@@ -44,9 +47,10 @@ public final class OutlierEjection {
     }
 
     /**
-     * Ejects an instance after a failed call.
+     * Makes the load balancer avoid an instance for a while after a failed call. Repeated ejections
+     * double that time, up to a limit.
      *
-     * @return the ejection duration; zero if the instance was ejected already or ejection is off
+     * @return how long the instance is avoided; zero if it is ejected already or ejection is off
      */
     public synchronized Duration eject(ServiceInstance instance) {
         long now = clock.getAsLong();
@@ -60,7 +64,11 @@ public final class OutlierEjection {
         return Duration.ofNanos(nanos);
     }
 
-    /** Returns whether the duration equals the ejection time for an instance's first failure. */
+    /**
+     * Returns whether {@code time} is the period for which an instance is ejected (skipped by the
+     * load balancer) after its first failure. Used to keep later, longer ejections out of the event
+     * log.
+     */
     boolean isFirst(Duration time) {
         return time.toNanos() == firstNanos;
     }

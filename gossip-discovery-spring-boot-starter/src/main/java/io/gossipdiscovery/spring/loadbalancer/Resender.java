@@ -26,7 +26,10 @@ public final class Resender {
         unsent.add(failure);
     }
 
-    /** Makes the second attempt if the first one could not send the request. */
+    /**
+     * Sends a request by running {@code first}. If that attempt could not connect, so that the
+     * request was never sent, runs {@code second} as the only retry.
+     */
     public <T, E extends Exception> T send(Attempt<T, E> first, Attempt<T, E> second) throws E {
         try {
             return first.run();
@@ -43,7 +46,10 @@ public final class Resender {
         }
     }
 
-    /** Makes the second attempt if the first one could not send the request. */
+    /**
+     * Runs {@code first}, and falls back to {@code second} only if the request could not be sent.
+     * That retry is safe, because no server has received the request.
+     */
     public <T> Mono<T> send(Mono<T> first, Mono<T> second) {
         return first.onErrorResume(unsent::remove, e -> second.doOnError(unsent::remove));
     }

@@ -34,6 +34,9 @@ final class AddressChooser {
     }
 
     /**
+     * Chooses the address that other nodes use to reach this node when it listens on all network
+     * interfaces.
+     *
      * @param bound wildcard address that the node listens on; determines whether IPv6 can be used
      * @throws InvalidGossipPropertyException if this machine has no address except loopback
      */

@@ -40,7 +40,8 @@ public final class BindMapping {
     }
 
     /**
-     * Returns the IP address set in {@code bind.address}, with a placeholder port of 1.
+     * Returns the IP address set in {@code bind.address}. An {@link Address} needs a port, but the
+     * real one is determined separately, so the result has the placeholder port 1.
      *
      * @throws InvalidGossipPropertyException if the setting is not an IP address
      */
@@ -49,6 +50,8 @@ public final class BindMapping {
     }
 
     /**
+     * Determines the addresses and ports that the node listens on and advertises to other nodes.
+     *
      * @throws InvalidGossipPropertyException if other nodes could not reach this one, or if this
      *     node could not reach its seeds
      */
@@ -133,8 +136,12 @@ public final class BindMapping {
     }
 
     /**
-     * Rejects the settings if all seeds use an IP version that this node cannot, or if all are
-     * remote while this node advertises loopback. Applies only if every seed is an IP address.
+     * Rejects settings with which this node could never join: it cannot use the IP version of any
+     * seed, or it advertises a loopback address while all seeds are on other machines. The check is
+     * skipped unless every seed is an IP address.
+     *
+     * @param literals the seeds that are given as IP addresses
+     * @param seeds total number of seeds
      */
     private void requireReachable(Address advertised, List<Address> literals, int seeds) {
         if (literals.isEmpty() || literals.size() < seeds) {

@@ -32,12 +32,17 @@ public final class ConfigMapping {
 
     private ConfigMapping() {}
 
-    /** Returns the configuration, with default values for {@code spring.cloud.inetutils}. */
+    /**
+     * Converts the Spring properties to the configuration of a node. Uses the defaults of {@code
+     * spring.cloud.inetutils}, the settings for choosing a network interface.
+     */
     public static GossipConfig toConfig(GossipDiscoveryProperties properties) {
         return toConfig(properties, new InetUtilsProperties());
     }
 
     /**
+     * Validates the Spring properties and converts them to the configuration of a node.
+     *
      * @throws InvalidGossipPropertyException if a setting is invalid
      */
     public static GossipConfig toConfig(

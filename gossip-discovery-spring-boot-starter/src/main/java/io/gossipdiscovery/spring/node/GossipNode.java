@@ -49,7 +49,11 @@ public final class GossipNode implements SmartLifecycle, AutoCloseable {
     private volatile @Nullable GossipDiscovery latest;
     private volatile boolean running;
 
-    /** Creates a node that uses the real network and joins through the seeds in {@code config}. */
+    /**
+     * Creates a node that uses the real network and joins through the seeds in {@code config}.
+     *
+     * @param grace maximum time to spend sending the leave message at shutdown
+     */
     public GossipNode(GossipConfig config, Duration grace, List<SwimListener> listeners) {
         this(config, Network.SOCKETS, List.of(), grace, listeners);
     }

@@ -26,6 +26,8 @@ final class AdditionalServices {
     private AdditionalServices() {}
 
     /**
+     * Creates a registration for each entry of {@code gossip.discovery.services}.
+     *
      * @param main the application's main instance, which supplies the host, version and default id
      * @throws InvalidGossipPropertyException if a service is invalid
      */

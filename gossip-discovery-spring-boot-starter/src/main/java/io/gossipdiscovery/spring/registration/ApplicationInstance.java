@@ -80,9 +80,10 @@ public final class ApplicationInstance {
     }
 
     /**
-     * Returns the name if callers can use it as the host of a URI.
+     * Checks that callers can use the name as the host of a URI, and returns it.
      *
-     * @throws InvalidGossipPropertyException otherwise
+     * @param property the setting that supplied the name, for the error message
+     * @throws InvalidGossipPropertyException if the name is missing or is not a valid host
      */
     static String requireHost(String property, @Nullable String name) {
         if (name == null || !isHost(name)) {

@@ -40,7 +40,9 @@ public final class Drain implements SmartLifecycle {
     private volatile boolean running;
 
     /**
-     * @param limit maximum time to delay shutdown while callers switch instances; 0 means no delay
+     * Creates the bean that delays shutdown while callers switch to other instances.
+     *
+     * @param limit maximum delay; 0 means no delay
      */
     public Drain(GossipNode node, Duration limit, Environment environment) {
         this.node = node;

@@ -50,6 +50,8 @@ public final class GossipAutoServiceRegistration
     private boolean running;
 
     /**
+     * Creates the bean that registers this application once its web server has started.
+     *
      * @param main registration of the application itself; its port defaults to the web server's
      */
     public GossipAutoServiceRegistration(

@@ -188,7 +188,10 @@ public record GossipDiscoveryProperties(
             return !key.isEmpty() || StringUtils.hasText(keyFile);
         }
 
-        /** Hides the keys. */
+        /**
+         * Describes these settings without the encryption keys, so that the keys cannot end up in
+         * logs.
+         */
         @Override
         public String toString() {
             return "Security[mode=" + mode + ", hasKey=" + hasKey() + "]";

@@ -10,9 +10,11 @@ public final class InvalidGossipPropertyException extends RuntimeException {
     private final String fix;
 
     /**
+     * Creates an exception that says what is wrong with a property and how to correct it.
+     *
      * @param property full name of the property
-     * @param problem rest of a sentence that starts with the name of the property
-     * @param fix sentences that tell what to write instead
+     * @param problem text that follows the name in the message, such as "is 0, which is not a port"
+     * @param fix sentences that tell the user what to write instead
      */
     public InvalidGossipPropertyException(String property, String problem, String fix) {
         super(property + " " + problem);

@@ -37,8 +37,9 @@ public final class TestIsolation implements EnvironmentPostProcessor, Ordered {
     }
 
     /**
-     * Keeps a test out of other clusters. Without a cluster name, forces a random name, loopback
-     * and no seeds. With a name but no seeds, defaults to no seeds and a random port. Idempotent.
+     * Keeps a test from joining other clusters. If no cluster name is set, forces a random name,
+     * the loopback address and an empty seed list. If a name is set but seeds are not, the defaults
+     * become an empty seed list and a random port. A second call has no effect.
      */
     public static void isolate(ConfigurableEnvironment environment) {
         MutablePropertySources sources = environment.getPropertySources();
