@@ -150,6 +150,7 @@ final class TcpTransport {
                 return false;
             }
             idle.get().reject(Rejection.CAPACITY);
+            release(idle.get()); // now, or the next connection would evict one too many
         }
         return inbound.add(connection);
     }

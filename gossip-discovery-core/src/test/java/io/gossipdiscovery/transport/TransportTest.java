@@ -108,9 +108,12 @@ class TransportTest {
         RecordingEnd one = end("127.0.0.1", new Limit().inbound(3).inboundPerHost(2));
         Socket first = guest(one, "127.0.0.2");
         Socket second = guest(one, "127.0.0.2");
+        RecordingEnd other = end("127.0.0.5");
+        other.send(TransportKind.TCP, one.address, new byte[] {7});
+        Await.until("both earlier connections are accepted", () -> one.arrivals.size() == 1);
         first.getOutputStream().write('G');
-        end("127.0.0.5").send(TransportKind.TCP, one.address, new byte[] {7});
-        Await.until("a later packet arrives", () -> one.arrivals.size() == 1);
+        other.send(TransportKind.TCP, one.address, new byte[] {7});
+        Await.until("a later packet arrives", () -> one.arrivals.size() == 2);
         guest(one, "127.0.0.2");
         assertThat(second.getInputStream().read()).as("closed").isEqualTo(-1);
         guest(one, "127.0.0.3");
