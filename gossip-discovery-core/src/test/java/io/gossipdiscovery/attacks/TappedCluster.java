@@ -5,6 +5,7 @@ import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.config.ProbeConfig;
 import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.node.Nodes;
 import io.gossipdiscovery.swim.message.Rejection;
 import io.gossipdiscovery.transport.Await;
@@ -67,6 +68,16 @@ final class TappedCluster implements AutoCloseable {
 
     void awaitAllKnown() {
         Nodes.awaitAllKnown(nodes().toArray(GossipDiscovery[]::new));
+        for (GossipDiscovery node : nodes()) {
+            Await.until(
+                    node + " has the status and metadata of all",
+                    () -> node.members().stream().allMatch(TappedCluster::isComplete),
+                    node::members);
+        }
+    }
+
+    private static boolean isComplete(Member member) {
+        return !member.status().isLive() || member.incarnation() > 0 && member.isVisible();
     }
 
     List<Catalog> catalogs() {

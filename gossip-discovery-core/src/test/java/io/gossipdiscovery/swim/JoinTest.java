@@ -45,6 +45,8 @@ class JoinTest {
     }
 
     private void learnOfManyMembers() {
+        node.run(50); // without peers, the node drops the rumors about its own start
+
         node.receive(SEED, new Message.Pull(42));
         for (int i = 0; i < OTHERS; i++) {
             NodeId other = nodeId(10 + i, 100);

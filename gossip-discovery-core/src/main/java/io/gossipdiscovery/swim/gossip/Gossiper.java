@@ -76,9 +76,7 @@ public final class Gossiper {
             return;
         }
         boolean isSelf = change.member() == members.self();
-        boolean isJoining =
-                members.live().isEmpty() || members.isGrowing() && !(isSelf && hasJoined);
-        if (isJoining && isArrival(change)) {
+        if (members.isGrowing() && isArrival(change) && !(isSelf && hasJoined)) {
             return; // new members spread by sync, which sends far fewer copies than gossip
         }
         if (isSelf && change.cause() instanceof Rumor.Left left) {
