@@ -150,7 +150,7 @@ final class TcpTransport {
                 return false;
             }
             idle.get().reject(Rejection.CAPACITY);
-            release(idle.get()); // now, or the next connection would evict one too many
+            release(idle.get()); // frees its place before Netty reports it as closed
         }
         return inbound.add(connection);
     }

@@ -127,8 +127,9 @@ public final class Sync {
     }
 
     /**
-     * If this node's own metadata has changed, sends it to the seed. This replaces gossip while
-     * this node is still joining, or while many nodes start at once.
+     * Sends a change of this node's own metadata to the node that it last synced with, usually a
+     * seed. Does so only while this node has no peers or many nodes start, because gossip may not
+     * spread the change then.
      */
     public void memberChanged(MemberChange change) {
         boolean isOwnMetadata =
