@@ -365,7 +365,11 @@ public final class Node implements ProtocolDriver.Owner {
     private final class Completions implements SwimListener {
         @Override
         public void leaveCompleted() {
-            transport.whenSent(() -> leaveSent.complete(null));
+            driver.command(
+                    now -> {
+                        transport.flush();
+                        leaveSent.complete(null);
+                    });
         }
 
         @Override

@@ -19,6 +19,7 @@ import io.gossipdiscovery.swim.runtime.Listeners;
 import io.gossipdiscovery.swim.runtime.Outbox;
 import io.gossipdiscovery.swim.runtime.SwimContext;
 import io.gossipdiscovery.swim.runtime.SwimListener;
+import io.gossipdiscovery.swim.runtime.TcpEvent;
 import io.gossipdiscovery.swim.runtime.Timers;
 import io.gossipdiscovery.swim.runtime.Timers.Timer;
 import io.gossipdiscovery.swim.sync.Joiner;
@@ -172,30 +173,10 @@ public final class Swim {
         }
     }
 
-    /** Call this when another node accepted a TCP connection, which shows its host is up. */
-    public void tcpAccepted(long nowNanos, Address to) {
+    /** Reports what happened to a TCP connection that this node opened. */
+    public void tcpChanged(long nowNanos, Address to, TcpEvent event) {
         setTime(nowNanos);
-        failureDetector.tcpAccepted(to);
-        applyMemberChanges();
-    }
-
-    /**
-     * Reports that another node refused a TCP connection, which suggests that its process has
-     * ended. Do not call this for a connection attempt that timed out.
-     */
-    public void tcpRefused(long nowNanos, Address to) {
-        setTime(nowNanos);
-        failureDetector.tcpRefused(to);
-        applyMemberChanges();
-    }
-
-    /**
-     * Call this when a lifeline was closed by the other side, or could not be opened. A lifeline is
-     * an idle TCP connection that closes when the other process ends.
-     */
-    public void lifelineBroken(long nowNanos, Address to) {
-        setTime(nowNanos);
-        failureDetector.lifelineBroken(to);
+        failureDetector.tcpChanged(to, event);
         applyMemberChanges();
     }
 

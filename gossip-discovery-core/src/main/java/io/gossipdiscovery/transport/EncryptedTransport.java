@@ -6,6 +6,7 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.swim.message.InvalidPacketException;
 import io.gossipdiscovery.swim.message.Rejection;
 import io.gossipdiscovery.swim.message.TransportKind;
+import io.gossipdiscovery.swim.runtime.TcpEvent;
 
 import org.jspecify.annotations.Nullable;
 
@@ -65,11 +66,6 @@ public final class EncryptedTransport implements Transport {
     @Override
     public void flush() {
         transport.flush();
-    }
-
-    @Override
-    public void whenSent(Runnable task) {
-        transport.whenSent(task);
     }
 
     @Override
@@ -135,18 +131,8 @@ public final class EncryptedTransport implements Transport {
         }
 
         @Override
-        public void tcpAccepted(Address to) {
-            listener.tcpAccepted(to);
-        }
-
-        @Override
-        public void tcpRefused(Address to) {
-            listener.tcpRefused(to);
-        }
-
-        @Override
-        public void lifelineBroken(Address to) {
-            listener.lifelineBroken(to);
+        public void tcpChanged(Address to, TcpEvent event) {
+            listener.tcpChanged(to, event);
         }
 
         @Override

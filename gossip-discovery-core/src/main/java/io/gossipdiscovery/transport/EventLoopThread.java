@@ -1,26 +1,18 @@
 package io.gossipdiscovery.transport;
 
-import io.netty.buffer.ByteBufAllocator;
-import io.netty.buffer.UnpooledByteBufAllocator;
-import io.netty.channel.ChannelFactory;
-import io.netty.channel.EventLoop;
-import io.netty.channel.PreferHeapByteBufAllocator;
 import io.netty.channel.SingleThreadIoEventLoop;
-import io.netty.channel.group.ChannelGroup;
-import io.netty.channel.group.ChannelGroupFuture;
-import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.SocketChannel;
-import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.FastThreadLocalThread;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
+import java.nio.channels.SocketChannel;
 import java.time.Duration;
-import java.util.HexFormat;
-import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -30,29 +22,17 @@ import java.util.concurrent.TimeUnit;
  * the application have their own, so they cannot delay it. Thread-safe.
  */
 public final class EventLoopThread implements Executor, AutoCloseable {
-    /** Maximum time that {@link #close} waits, once for the sockets and once for the thread. */
+    /** Maximum time that {@link #close} waits for the thread to end. */
     private static final long CLOSE_MILLIS = 2_000;
 
-    /**
-     * Allocates buffers for packets on the heap, without a pool. Netty's pool costs startup time
-     * and memory, and a node sends only a few packets per second.
-     */
-    static final ByteBufAllocator BUFFERS =
-            new PreferHeapByteBufAllocator(UnpooledByteBufAllocator.DEFAULT);
-
-    static {
-        // Give Netty a random machine id for channel names. Otherwise, Netty searches all network
-        // interfaces for a MAC address, and logs a warning if there is none.
-        byte[] id = new byte[8];
-        new Random().nextBytes(id);
-        String text = HexFormat.ofDelimiter(":").formatHex(id);
-        System.getProperties().putIfAbsent("io.netty.machineId", text);
+    /** Creates a socket for a connection to another node. */
+    interface SocketFactory {
+        SocketChannel open() throws IOException;
     }
 
-    private final ChannelFactory<SocketChannel> sockets;
-    private final EventLoop loop;
-    private final ChannelGroup opened;
-    private final LastHandler lastHandler;
+    private final SocketFactory sockets;
+    private final SingleThreadIoEventLoop loop;
+    private final Set<LoopSocket<?>> openSockets = ConcurrentHashMap.newKeySet();
     private final Counters counters = new Counters();
     private volatile @Nullable Thread thread;
 
@@ -62,16 +42,15 @@ public final class EventLoopThread implements Executor, AutoCloseable {
      *
      * @param sockets creates the sockets that connect to other nodes
      */
-    EventLoopThread(ChannelFactory<SocketChannel> sockets) {
+    EventLoopThread(SocketFactory sockets) {
         this.sockets = sockets;
         ThreadFactory factory = task -> thread = daemon(task);
         loop = new SingleThreadIoEventLoop(null, factory, NioIoHandler.newFactory());
-        opened = new DefaultChannelGroup(loop, true);
-        lastHandler = new LastHandler(opened);
+        loop.addShutdownHook(() -> openSockets.forEach(LoopSocket::close));
     }
 
     public static EventLoopThread open() {
-        return new EventLoopThread(NioSocketChannel::new);
+        return new EventLoopThread(SocketChannel::open);
     }
 
     public void rename(String name) {
@@ -110,28 +89,23 @@ public final class EventLoopThread implements Executor, AutoCloseable {
     /** Closes all sockets and ends the thread. Waits for both, unless called on the event loop. */
     @Override
     public void close() {
-        // Close the channels first: Netty 4.2.17 may leave them open when it shuts a loop down.
-        ChannelGroupFuture closing = opened.close();
-        if (!isCurrentThread()) {
-            closing.awaitUninterruptibly(CLOSE_MILLIS);
-        }
         loop.shutdownGracefully(0, CLOSE_MILLIS, TimeUnit.MILLISECONDS);
         if (!isCurrentThread()) {
             loop.terminationFuture().awaitUninterruptibly(CLOSE_MILLIS);
         }
     }
 
-    EventLoop loop() {
+    SingleThreadIoEventLoop loop() {
         return loop;
     }
 
-    ChannelFactory<SocketChannel> sockets() {
-        return sockets;
+    SocketChannel newSocket() throws IOException {
+        return sockets.open();
     }
 
-    /** Returns the shared Netty handler that tracks open channels and logs socket errors. */
-    LastHandler lastHandler() {
-        return lastHandler;
+    /** Returns the sockets that are closed when this event loop ends. */
+    Set<LoopSocket<?>> openSockets() {
+        return openSockets;
     }
 
     private static Thread daemon(Runnable task) {

@@ -3,76 +3,126 @@ package io.gossipdiscovery.transport;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.swim.message.Rejection;
 import io.gossipdiscovery.swim.message.TransportKind;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelFutureListener;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.util.concurrent.Future;
+import io.netty.channel.nio.NioIoOps;
 
-import org.jspecify.annotations.Nullable;
-
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
+import java.util.ArrayDeque;
+import java.util.Queue;
 
 /**
  * An accepted TCP connection that reads one packet. It then closes, unless the peer opened it to
  * detect a crash of this process. The buffer grows only as data arrives, so a forged length header
  * cannot waste memory.
  */
-final class InboundConnection extends SimpleChannelInboundHandler<ByteBuf> {
-    private static final int INITIAL_BYTES = 512;
-    private static final int MAX_BYTES = TcpTransport.HEADER_BYTES + TcpTransport.MAX_BYTES;
+final class InboundConnection extends LoopSocket<SocketChannel> {
+    private static final int INITIAL_BYTES = 2048;
+
+    private enum Step {
+        READ,
+        ANSWER,
+        WATCH
+    }
 
     private final TcpTransport transport;
-    private final Channel channel;
     private final Address from;
     private final Duration timeout;
-    private @Nullable ByteBuf frame;
-    private @Nullable Future<?> timer;
+    private final Queue<ByteBuffer> answer = new ArrayDeque<>();
+    private ByteBuffer frame = ByteBuffer.allocate(INITIAL_BYTES);
+    private Step step = Step.READ;
 
-    /** True once the whole packet has been read or the connection has been rejected. */
-    private boolean isDone;
-
-    InboundConnection(TcpTransport transport, Channel channel, Address from, Duration timeout) {
+    InboundConnection(TcpTransport transport, Address from, Duration timeout) {
+        super(transport.eventLoop);
         this.transport = transport;
-        this.channel = channel;
         this.from = from;
         this.timeout = timeout;
     }
 
     @Override
-    public void channelActive(ChannelHandlerContext context) {
-        if (!transport.acquire(this)) {
+    void ready() throws IOException {
+        switch (step) {
+            case READ -> read();
+            case ANSWER -> writeAnswer();
+            case WATCH -> TcpTransport.checkIdle(socket());
+        }
+    }
+
+    private void read() throws IOException {
+        transport.dataReceived(this);
+        int bytes;
+        while ((bytes = socket().read(frame)) > 0) {
+            if (frame.position() < TcpTransport.HEADER_BYTES) {
+                continue;
+            }
+            int preamble = frame.getInt(0);
+            int length = frame.getInt(Integer.BYTES);
+            boolean isKnown =
+                    preamble == TcpTransport.PREAMBLE
+                            || preamble == TcpTransport.LIFELINE_PREAMBLE
+                            || preamble == TcpTransport.READER_PREAMBLE;
+            if (!isKnown || length < 0 || length > TcpTransport.MAX_BYTES) {
+                reject(isKnown ? Rejection.OVERSIZED : Rejection.FOREIGN);
+                return;
+            }
+            int total = TcpTransport.HEADER_BYTES + length;
+            if (frame.position() >= total) {
+                handlePacket(preamble, frame.slice(TcpTransport.HEADER_BYTES, length));
+                return;
+            }
+            if (!frame.hasRemaining()) {
+                frame =
+                        ByteBuffer.allocate(Math.min(total, 4 * frame.capacity()))
+                                .put(frame.flip());
+            }
+        }
+        if (bytes < 0) {
+            throw new EOFException();
+        }
+        startTimeout(timeout);
+        waitFor(NioIoOps.READ);
+    }
+
+    private void handlePacket(int preamble, ByteBuffer packet) throws IOException {
+        boolean isLifeline = preamble == TcpTransport.LIFELINE_PREAMBLE;
+        if (isLifeline && !transport.acquireLifeline(this)) {
             reject(Rejection.CAPACITY);
             return;
         }
-        frame = channel.alloc().buffer(INITIAL_BYTES, MAX_BYTES);
-        timer =
-                channel.eventLoop()
-                        .schedule(this::timedOut, timeout.toNanos(), TimeUnit.NANOSECONDS);
+        transport.received(packet);
+        if (preamble == TcpTransport.READER_PREAMBLE) {
+            step = Step.ANSWER;
+            for (ByteBuffer part : transport.listener().viewRequested(from, packet)) {
+                answer.add(TcpTransport.frame(TcpTransport.PREAMBLE, part));
+            }
+            writeAnswer();
+        } else if (transport.listener().packetReceived(TransportKind.TCP, from, packet)
+                && isLifeline) {
+            step = Step.WATCH;
+            frame = ByteBuffer.allocate(0);
+            cancelTimeout();
+            TcpTransport.keepAlive(socket());
+            waitFor(NioIoOps.READ);
+        } else {
+            close();
+        }
     }
 
-    @Override
-    protected void channelRead0(ChannelHandlerContext context, ByteBuf bytes) {
-        transport.dataReceived(this);
-        if (isDone || frame == null) {
-            channel.close(); // nothing may follow the packet
-            return;
+    /** Sends the answer to a read-only client and closes the connection. */
+    private void writeAnswer() throws IOException {
+        while (!answer.isEmpty()) {
+            socket().write(answer.element());
+            if (answer.element().hasRemaining()) {
+                startTimeout(timeout);
+                waitFor(NioIoOps.WRITE);
+                return;
+            }
+            answer.remove();
         }
-        frame.writeBytes(bytes, Math.min(bytes.readableBytes(), frame.maxWritableBytes()));
-        if (frame.readableBytes() >= TcpTransport.HEADER_BYTES) {
-            read(frame);
-        }
-    }
-
-    @Override
-    public void channelInactive(ChannelHandlerContext context) {
-        boolean isEmpty = frame != null && !frame.isReadable();
-        reject(isEmpty ? Rejection.EMPTY : Rejection.TRUNCATED);
-        release();
+        close();
     }
 
     boolean isFromSameHost(InboundConnection other) {
@@ -80,73 +130,26 @@ final class InboundConnection extends SimpleChannelInboundHandler<ByteBuf> {
     }
 
     boolean isUnfinished() {
-        return !isDone;
+        return step == Step.READ;
     }
 
+    @Override
+    void failed(Exception cause) {
+        boolean isPortCheck = frame.position() == 0 && !(cause instanceof SocketTimeoutException);
+        reject(isPortCheck ? Rejection.EMPTY : Rejection.TRUNCATED);
+    }
+
+    /** Closes the connection. If its packet was not handled yet, counts the packet as rejected. */
     void reject(Rejection reason) {
-        if (!isDone) {
-            isDone = true;
+        if (isUnfinished()) {
             transport.listener().packetRejected(from, reason);
-            channel.close();
         }
+        close();
     }
 
-    private void read(ByteBuf frame) {
-        int preamble = frame.getInt(0);
-        long length = frame.getUnsignedInt(Integer.BYTES);
-        if (preamble != TcpTransport.PREAMBLE
-                && preamble != TcpTransport.LIFELINE_PREAMBLE
-                && preamble != TcpTransport.READER_PREAMBLE) {
-            reject(Rejection.FOREIGN);
-        } else if (length > TcpTransport.MAX_BYTES) {
-            reject(Rejection.OVERSIZED);
-        } else if (frame.readableBytes() >= TcpTransport.HEADER_BYTES + length) {
-            handle(preamble, frame.nioBuffer(TcpTransport.HEADER_BYTES, (int) length));
-        }
-    }
-
-    private void handle(int preamble, ByteBuffer packet) {
-        boolean isLifeline = preamble == TcpTransport.LIFELINE_PREAMBLE;
-        if (isLifeline && !transport.acquireLifeline(channel)) {
-            reject(Rejection.CAPACITY);
-            return;
-        }
-        isDone = true;
-        transport.received(packet);
-        if (preamble == TcpTransport.READER_PREAMBLE) {
-            answer(packet);
-        } else if (transport.listener().packetReceived(TransportKind.TCP, from, packet)
-                && isLifeline) {
-            release();
-        } else {
-            channel.close();
-        }
-    }
-
-    /** Sends the answer to a read-only client and closes the connection. */
-    private void answer(ByteBuffer request) {
-        for (ByteBuffer packet : transport.listener().viewRequested(from, request)) {
-            ByteBuf header = channel.alloc().buffer(TcpTransport.HEADER_BYTES);
-            channel.write(header.writeInt(TcpTransport.PREAMBLE).writeInt(packet.remaining()));
-            channel.write(Unpooled.wrappedBuffer(packet));
-        }
-        channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
-    }
-
-    /** Closes the connection when the peer takes too long to send its packet or read the reply. */
-    private void timedOut() {
-        reject(Rejection.TRUNCATED);
-        channel.close();
-    }
-
-    private void release() {
-        if (timer != null) {
-            timer.cancel(false);
-        }
-        if (frame != null) {
-            frame.release();
-            frame = null;
-            transport.release(this);
-        }
+    @Override
+    public void close() {
+        transport.release(this);
+        super.close();
     }
 }

@@ -1,23 +1,21 @@
 package io.gossipdiscovery.transport;
 
 import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.swim.runtime.TcpEvent;
 import io.gossipdiscovery.transport.Counters.Count;
-import io.netty.bootstrap.Bootstrap;
-import io.netty.buffer.Unpooled;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelOption;
-import io.netty.channel.ConnectTimeoutException;
+import io.netty.channel.nio.NioIoOps;
 
+import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 
 /**
  * Opens TCP connections to peers: one per packet, plus lifelines. A lifeline stays open and idle
@@ -29,7 +27,8 @@ final class OutboundConnections {
     private final TcpLimits limits;
     private final InetAddress ownIp;
     private final Counters counters;
-    private final Map<Address, Channel> lifelines = new HashMap<>();
+    private final Map<Address, Connection> lifelines = new HashMap<>();
+    private final List<Connection> unstarted = new ArrayList<>();
 
     /** Number of packets that are being sent. */
     private int sending;
@@ -48,43 +47,14 @@ final class OutboundConnections {
         this.listener = listener;
     }
 
-    /** Sends a copy of the packet over a new connection. */
+    /** Copies the packet, and sends it over a new connection with the next {@link #flush}. */
     void send(Address to, ByteBuffer packet) {
         if (sending >= limits.outbound() || packet.remaining() > TcpTransport.MAX_BYTES) {
             counters.add(Count.TCP_DROPPED, 1);
             return;
         }
         sending++;
-        byte[] frame = frame(TcpTransport.PREAMBLE, packet);
-        connect(to, connecting -> write(connecting, to, frame));
-    }
-
-    private void write(ChannelFuture connecting, Address to, byte[] frame) {
-        Channel channel = connecting.channel();
-        if (!isConnected(connecting)) {
-            sending--;
-            counters.add(Count.TCP_FAILED, 1);
-            close(channel);
-            if (isRefused(connecting.cause())) {
-                listener.tcpRefused(to);
-            }
-            return;
-        }
-        long timeoutNanos = limits.frameTimeout().toNanos();
-        eventLoop.loop().schedule(() -> channel.close(), timeoutNanos, TimeUnit.NANOSECONDS);
-        channel.writeAndFlush(Unpooled.wrappedBuffer(frame))
-                .addListener(
-                        written -> {
-                            sending--;
-                            channel.close();
-                            if (written.isSuccess()) {
-                                counters.add(Count.TCP_SENT, 1);
-                                counters.add(Count.TCP_BYTES_SENT, frame.length);
-                                listener.tcpAccepted(to);
-                            } else {
-                                counters.add(Count.TCP_FAILED, 1);
-                            }
-                        });
+        unstarted.add(new Connection(to, packet, false));
     }
 
     /**
@@ -93,96 +63,119 @@ final class OutboundConnections {
      */
     void openLifeline(Address to, ByteBuffer packet) {
         closeLifeline(to);
-        byte[] frame = frame(TcpTransport.LIFELINE_PREAMBLE, packet);
-        Channel opening =
-                connect(
-                        to,
-                        connecting -> {
-                            Channel channel = connecting.channel();
-                            if (isConnected(connecting)) {
-                                counters.add(Count.LIFELINES_OPENED, 1);
-                                TcpTransport.keepAlive(channel);
-                                channel.closeFuture().addListener(closed -> ended(to, channel));
-                                channel.writeAndFlush(Unpooled.wrappedBuffer(frame));
-                            } else {
-                                close(channel);
-                                ended(to, channel);
-                            }
-                        });
-        lifelines.put(to, opening);
+        Connection lifeline = new Connection(to, packet, true);
+        lifelines.put(to, lifeline);
+        unstarted.add(lifeline);
     }
 
     void closeLifeline(Address to) {
-        Channel channel = lifelines.remove(to);
-        if (channel != null) {
-            close(channel);
+        Connection lifeline = lifelines.remove(to);
+        if (lifeline != null) {
+            lifeline.close();
         }
     }
 
-    private void ended(Address to, Channel lifeline) {
-        if (lifelines.remove(to, lifeline)) {
-            counters.add(Count.LIFELINES_BROKEN, 1);
-            listener.lifelineBroken(to);
+    /** Starts the connections that were requested since the last call. */
+    void flush() {
+        if (!unstarted.isEmpty()) {
+            List<Connection> starting = List.copyOf(unstarted); // the listener may request more
+            unstarted.clear();
+            starting.forEach(Connection::proceed);
         }
     }
 
-    /** Connects to another node, then runs the callback on the event loop. */
-    private Channel connect(Address to, Consumer<ChannelFuture> callback) {
-        InetAddress ip = to.inet();
-        // Skip the local bind for same-host peers: it is slow with thousands of open connections.
-        InetSocketAddress from = ip.equals(ownIp) ? null : new InetSocketAddress(ownIp, 0);
-        ChannelFuture connecting =
-                new Bootstrap()
-                        .group(eventLoop.loop())
-                        .channelFactory(eventLoop.sockets())
-                        .option(ChannelOption.ALLOCATOR, EventLoopThread.BUFFERS)
-                        .option(ChannelOption.SO_REUSEADDR, true) // lets a restart reuse the port
-                        .option(
-                                ChannelOption.CONNECT_TIMEOUT_MILLIS,
-                                (int) limits.connectTimeout().toMillis())
-                        .handler(eventLoop.lastHandler())
-                        .connect(new InetSocketAddress(ip, to.port()), from);
-        // If Netty cannot create a socket, the future completes on another thread.
-        connecting.addListener(done -> eventLoop.execute(() -> callback.accept(connecting)));
-        return connecting.channel();
+    private enum Step {
+        OPEN,
+        CONNECT,
+        WRITE,
+        WATCH
     }
 
-    /**
-     * Returns whether the connection succeeded and is not a TCP self-connect. A self-connect occurs
-     * if the kernel chooses the target port as the local port.
-     */
-    private static boolean isConnected(ChannelFuture connecting) {
-        Channel channel = connecting.channel();
-        return connecting.isSuccess()
-                && !Objects.equals(channel.localAddress(), channel.remoteAddress());
-    }
+    private final class Connection extends LoopSocket<SocketChannel> {
+        private final Address to;
+        private final ByteBuffer frame;
+        private final boolean isLifeline;
+        private Step step = Step.OPEN;
 
-    /** Returns whether the connection was refused: the host is up, but the port is closed. */
-    private static boolean isRefused(Throwable cause) {
-        return cause instanceof ConnectException && !(cause instanceof ConnectTimeoutException);
-    }
-
-    /**
-     * Closes the channel only if it is open, because {@code close()} throws if Netty failed to
-     * create the socket.
-     */
-    private static void close(Channel channel) {
-        if (channel.isOpen()) {
-            channel.close();
+        Connection(Address to, ByteBuffer packet, boolean isLifeline) {
+            super(OutboundConnections.this.eventLoop);
+            int preamble = isLifeline ? TcpTransport.LIFELINE_PREAMBLE : TcpTransport.PREAMBLE;
+            this.to = to;
+            this.frame = TcpTransport.frame(preamble, packet);
+            this.isLifeline = isLifeline;
         }
-    }
 
-    /**
-     * Returns the bytes to write to a TCP connection: the preamble, the length of the packet and a
-     * copy of the packet.
-     *
-     * @param preamble magic number that tells the receiver which kind of connection this is
-     */
-    private static byte[] frame(int preamble, ByteBuffer packet) {
-        return ByteBuffer.allocate(TcpTransport.HEADER_BYTES + packet.remaining())
-                .putInt(preamble)
-                .putInt(packet.remaining())
-                .put(packet.duplicate())
-                .array();
+        @Override
+        void ready() throws IOException {
+            switch (step) {
+                case OPEN -> open();
+                case CONNECT -> finishConnect();
+                case WRITE -> write();
+                case WATCH -> TcpTransport.checkIdle(socket());
+            }
+        }
+
+        private void open() throws IOException {
+            use(eventLoop.newSocket());
+            // Lets a node that restarts listen on the port that this socket happens to get.
+            socket().setOption(StandardSocketOptions.SO_REUSEADDR, true);
+            // Skip the bind for peers on this host: it is slow with thousands of open connections.
+            if (!to.inet().equals(ownIp)) {
+                socket().bind(new InetSocketAddress(ownIp, 0));
+            }
+            socket().connect(new InetSocketAddress(to.inet(), to.port()));
+            step = Step.CONNECT;
+            finishConnect();
+        }
+
+        private void finishConnect() throws IOException {
+            if (!socket().finishConnect()) {
+                startTimeout(limits.connectTimeout());
+                waitFor(NioIoOps.CONNECT);
+                return;
+            }
+            if (socket().getLocalAddress().equals(socket().getRemoteAddress())) {
+                throw new IOException("The socket is connected to itself"); // got the target's port
+            }
+            cancelTimeout();
+            step = Step.WRITE;
+            write();
+        }
+
+        private void write() throws IOException {
+            socket().write(frame);
+            if (frame.hasRemaining()) {
+                startTimeout(limits.frameTimeout());
+                waitFor(NioIoOps.WRITE);
+            } else if (isLifeline) {
+                counters.add(Count.LIFELINES_OPENED, 1);
+                cancelTimeout();
+                TcpTransport.keepAlive(socket());
+                step = Step.WATCH;
+                waitFor(NioIoOps.READ);
+            } else {
+                close();
+                sending--;
+                counters.add(Count.TCP_SENT, 1);
+                counters.add(Count.TCP_BYTES_SENT, frame.limit());
+                listener.tcpChanged(to, TcpEvent.ACCEPTED);
+            }
+        }
+
+        @Override
+        void failed(Exception cause) {
+            close();
+            if (isLifeline) {
+                lifelines.remove(to);
+                counters.add(Count.LIFELINES_BROKEN, 1);
+                listener.tcpChanged(to, TcpEvent.LIFELINE_BROKEN);
+                return;
+            }
+            sending--;
+            counters.add(Count.TCP_FAILED, 1);
+            if (cause instanceof ConnectException) {
+                listener.tcpChanged(to, TcpEvent.REFUSED);
+            }
+        }
     }
 }

@@ -5,6 +5,7 @@ import io.gossipdiscovery.swim.Swim;
 import io.gossipdiscovery.swim.message.Rejection;
 import io.gossipdiscovery.swim.message.TransportKind;
 import io.gossipdiscovery.swim.runtime.Listeners;
+import io.gossipdiscovery.swim.runtime.TcpEvent;
 import io.gossipdiscovery.swim.runtime.Timers;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
@@ -54,7 +55,7 @@ public final class ProtocolDriver implements TransportListener {
     /**
      * When timers are overdue, waiting packets are read first, so that a probe does not time out
      * while its reply is unread. The timers run after this many event loop iterations in a row
-     * without a packet. Accepting and reading a TCP packet takes two iterations.
+     * without a packet. Accepting and reading a TCP packet may take two iterations.
      */
     private static final int EMPTY_TURNS = 3;
 
@@ -133,20 +134,11 @@ public final class ProtocolDriver implements TransportListener {
     }
 
     @Override
-    public void tcpAccepted(Address to) {
-        owner.tcpEnded(to, true);
-        handle(now -> swim.tcpAccepted(now, to));
-    }
-
-    @Override
-    public void tcpRefused(Address to) {
-        owner.tcpEnded(to, false);
-        handle(now -> swim.tcpRefused(now, to));
-    }
-
-    @Override
-    public void lifelineBroken(Address to) {
-        handle(now -> swim.lifelineBroken(now, to));
+    public void tcpChanged(Address to, TcpEvent event) {
+        if (event != TcpEvent.LIFELINE_BROKEN) {
+            owner.tcpEnded(to, event == TcpEvent.ACCEPTED);
+        }
+        handle(now -> swim.tcpChanged(now, to, event));
     }
 
     @Override
@@ -177,7 +169,7 @@ public final class ProtocolDriver implements TransportListener {
     }
 
     /**
-     * Makes member changes visible to the application, then sends the queued UDP replies. In this
+     * Makes member changes visible to the application, then sends the queued replies. In this
      * order, a peer gets an acknowledgement only after the application can see the peer's update.
      */
     private void endTurn() {

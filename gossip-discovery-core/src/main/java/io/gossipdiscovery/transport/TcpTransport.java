@@ -5,22 +5,23 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.swim.message.Rejection;
 import io.gossipdiscovery.swim.message.WireFormat;
 import io.gossipdiscovery.transport.Counters.Count;
-import io.netty.bootstrap.ServerBootstrap;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
-import io.netty.channel.socket.nio.NioChannelOption;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.channel.nio.NioIoOps;
 
 import jdk.net.ExtendedSocketOptions;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Accepts TCP connections, each carrying one packet. Only read-only clients get a reply on the same
@@ -28,7 +29,7 @@ import java.util.Set;
  *
  * <p>Frame format: a 4-byte magic number (the preamble), a 4-byte length, then the packet.
  */
-final class TcpTransport {
+final class TcpTransport extends LoopSocket<ServerSocketChannel> {
     /**
      * The first four bytes ({@code GDS1}) sent on an ordinary connection. They tell the receiver
      * that the connection carries one packet and then closes.
@@ -56,71 +57,65 @@ final class TcpTransport {
     /** Maximum number of connections that wait in the kernel to be accepted. */
     private static final int BACKLOG = 256;
 
-    private static final ChannelOption<Integer> KEEPALIVE_IDLE_SECONDS =
-            NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPIDLE);
+    /** Maximum number of connections accepted per event loop iteration. */
+    private static final int MAX_ACCEPTS = 16;
 
-    private static final ChannelOption<Integer> KEEPALIVE_INTERVAL_SECONDS =
-            NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPINTERVAL);
+    /**
+     * Pause after accepting a connection failed, for example because no file descriptor is left.
+     */
+    private static final long RETRY_SECONDS = 1;
 
-    private static final ChannelOption<Integer> KEEPALIVE_PROBES =
-            NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPCOUNT);
-
-    private final EventLoopThread eventLoop;
     private final TcpLimits limits;
 
     /** Inbound connections, least recently active first. */
     private final Set<InboundConnection> inbound = new LinkedHashSet<>();
 
-    private int inboundLifelines;
-
-    @SuppressWarnings("NullAway.Init") // set by bind
-    private Channel server;
+    private final Set<InboundConnection> lifelines = new HashSet<>();
 
     @SuppressWarnings("NullAway.Init") // set by open
     private TransportListener listener;
 
     TcpTransport(EventLoopThread eventLoop, TcpLimits limits) {
-        this.eventLoop = eventLoop;
+        super(eventLoop);
         this.limits = limits;
     }
 
     /** Opens the port, but accepts no connection before {@link #open}. Returns the port. */
     int bind(InetAddress ip, int port) throws IOException {
-        ServerBootstrap bootstrap =
-                new ServerBootstrap()
-                        .group(eventLoop.loop())
-                        .channelFactory(NioServerSocketChannel::new)
-                        .option(ChannelOption.AUTO_READ, false)
-                        .option(ChannelOption.SO_BACKLOG, BACKLOG)
-                        .option(ChannelOption.SO_REUSEADDR, true) // so that a restart works at once
-                        .handler(eventLoop.lastHandler())
-                        .childOption(ChannelOption.ALLOCATOR, EventLoopThread.BUFFERS)
-                        .childHandler(
-                                new ChannelInitializer<>() {
-                                    @Override
-                                    protected void initChannel(Channel channel) {
-                                        channel.pipeline()
-                                                .addLast(connection(channel))
-                                                .addLast(eventLoop.lastHandler());
-                                    }
-                                });
-        server = SocketTransport.bind(bootstrap, ip, port);
-        return ((InetSocketAddress) server.localAddress()).getPort();
-    }
-
-    private InboundConnection connection(Channel channel) {
-        InetSocketAddress remote = (InetSocketAddress) channel.remoteAddress();
-        Address from = Address.of(remote.getAddress(), remote.getPort());
-        return new InboundConnection(this, channel, from, limits.frameTimeout());
+        use(ServerSocketChannel.open());
+        socket().setOption(StandardSocketOptions.SO_REUSEADDR, true); // a restart works at once
+        socket().bind(new InetSocketAddress(ip, port), BACKLOG);
+        return ((InetSocketAddress) socket().getLocalAddress()).getPort();
     }
 
     void open(TransportListener listener) {
         this.listener = listener;
-        server.config().setAutoRead(true);
+        waitFor(NioIoOps.ACCEPT);
     }
 
-    void close() {
-        server.close().awaitUninterruptibly();
+    @Override
+    void ready() throws IOException {
+        for (int i = 0; i < MAX_ACCEPTS; i++) {
+            SocketChannel accepted = socket().accept();
+            if (accepted == null) {
+                return;
+            }
+            InetSocketAddress remote = (InetSocketAddress) accepted.getRemoteAddress();
+            Address from = Address.of(remote.getAddress(), Math.max(1, remote.getPort()));
+            InboundConnection connection = new InboundConnection(this, from, limits.frameTimeout());
+            connection.use(accepted);
+            if (acquire(connection)) {
+                connection.proceed();
+            } else {
+                connection.reject(Rejection.CAPACITY);
+            }
+        }
+    }
+
+    @Override
+    void failed(Exception cause) {
+        waitFor(NioIoOps.NONE);
+        eventLoop.loop().schedule(() -> waitFor(NioIoOps.ACCEPT), RETRY_SECONDS, TimeUnit.SECONDS);
     }
 
     TransportListener listener() {
@@ -137,7 +132,7 @@ final class TcpTransport {
      * Tracks an inbound connection until {@link #release}. At a connection limit, evicts the
      * longest-idle connection whose packet is incomplete. Returns false if there is none to evict.
      */
-    boolean acquire(InboundConnection connection) {
+    private boolean acquire(InboundConnection connection) {
         long fromHost = inbound.stream().filter(connection::isFromSameHost).count();
         boolean isHostFull = fromHost >= limits.inboundPerHost();
         if (isHostFull || inbound.size() >= limits.inbound()) {
@@ -150,7 +145,6 @@ final class TcpTransport {
                 return false;
             }
             idle.get().reject(Rejection.CAPACITY);
-            release(idle.get()); // frees its place before Netty reports it as closed
         }
         return inbound.add(connection);
     }
@@ -166,6 +160,7 @@ final class TcpTransport {
     }
 
     void release(InboundConnection connection) {
+        lifelines.remove(connection);
         inbound.remove(connection);
     }
 
@@ -173,24 +168,39 @@ final class TcpTransport {
      * Admits an idle connection that a peer keeps open to notice at once if this process crashes.
      * Returns false if this node already has the maximum number of such connections.
      */
-    boolean acquireLifeline(Channel channel) {
-        if (inboundLifelines >= limits.lifelines()) {
-            return false;
-        }
-        inboundLifelines++;
-        channel.closeFuture().addListener(closed -> inboundLifelines--);
-        keepAlive(channel);
-        return true;
+    boolean acquireLifeline(InboundConnection connection) {
+        inbound.remove(connection);
+        return lifelines.size() < limits.lifelines() && lifelines.add(connection);
     }
 
     /**
      * Turns on TCP keepalive: the kernel probes an idle connection. This shows whether the other
      * machine is still there, and keeps firewalls from dropping the connection.
      */
-    static void keepAlive(Channel channel) {
-        channel.config().setOption(ChannelOption.SO_KEEPALIVE, true);
-        channel.config().setOption(KEEPALIVE_IDLE_SECONDS, 120);
-        channel.config().setOption(KEEPALIVE_INTERVAL_SECONDS, 10);
-        channel.config().setOption(KEEPALIVE_PROBES, 3);
+    static void keepAlive(SocketChannel socket) throws IOException {
+        socket.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
+        if (socket.supportedOptions().contains(ExtendedSocketOptions.TCP_KEEPIDLE)) {
+            socket.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, 120); // seconds
+            socket.setOption(ExtendedSocketOptions.TCP_KEEPINTERVAL, 10); // seconds
+            socket.setOption(ExtendedSocketOptions.TCP_KEEPCOUNT, 3);
+        }
+    }
+
+    /** Throws an exception if a connection that must stay idle was closed or has received data. */
+    static void checkIdle(SocketChannel socket) throws IOException {
+        if (socket.read(ByteBuffer.allocate(1)) != 0) {
+            throw new EOFException();
+        }
+    }
+
+    /**
+     * Returns the bytes to write to a TCP connection: the preamble, the length of the packet and a
+     * copy of the packet.
+     *
+     * @param preamble magic number that tells the receiver which kind of connection this is
+     */
+    static ByteBuffer frame(int preamble, ByteBuffer packet) {
+        ByteBuffer frame = ByteBuffer.allocate(HEADER_BYTES + packet.remaining());
+        return frame.putInt(preamble).putInt(packet.remaining()).put(packet.duplicate()).flip();
     }
 }

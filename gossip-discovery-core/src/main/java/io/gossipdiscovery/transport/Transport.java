@@ -13,11 +13,8 @@ public interface Transport extends Outbox {
     /** Starts to receive. Packets that arrived earlier are not lost. */
     void open(TransportListener listener);
 
-    /** Sends the UDP packets that {@link #sendUdp} collected since the last call. */
+    /** Sends the packets that were collected since the last call. May call the listener. */
     void flush();
-
-    /** Flushes the queued UDP packets, and runs the task once each has been sent or has failed. */
-    void whenSent(Runnable task);
 
     /**
      * Stops sending and receiving. Does nothing for sockets: {@link EventLoopThread#close} closes

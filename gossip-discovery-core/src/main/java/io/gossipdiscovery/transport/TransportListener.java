@@ -3,6 +3,7 @@ package io.gossipdiscovery.transport;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.swim.message.Rejection;
 import io.gossipdiscovery.swim.message.TransportKind;
+import io.gossipdiscovery.swim.runtime.TcpEvent;
 
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -16,14 +17,8 @@ public interface TransportListener {
      */
     boolean packetReceived(TransportKind transport, Address from, ByteBuffer packet);
 
-    /** Another node accepted a TCP connection, and the packet was written to it. */
-    void tcpAccepted(Address to);
-
-    /** A TCP connection was refused: nothing listens there. */
-    void tcpRefused(Address to);
-
-    /** The idle TCP connection that monitors a peer for crashes broke or could not be opened. */
-    void lifelineBroken(Address to);
+    /** Reports what happened to a TCP connection that this node opened. */
+    void tcpChanged(Address to, TcpEvent event);
 
     /** Handles a read-only client's request for cluster state. Returns the response packets. */
     List<ByteBuffer> viewRequested(Address from, ByteBuffer request);

@@ -13,6 +13,7 @@ import io.gossipdiscovery.swim.message.TransportKind;
 import io.gossipdiscovery.swim.runtime.Outbox;
 import io.gossipdiscovery.swim.runtime.ProbeReport;
 import io.gossipdiscovery.swim.runtime.SwimListener;
+import io.gossipdiscovery.swim.runtime.TcpEvent;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -85,9 +86,9 @@ final class MemoryCluster {
         Node sender = node(packet.from());
         if (packet.transport() == TransportKind.TCP && sender.isRunning) {
             if (target.isRunning) {
-                sender.swim.tcpAccepted(now, packet.to());
+                sender.swim.tcpChanged(now, packet.to(), TcpEvent.ACCEPTED);
             } else {
-                sender.swim.tcpRefused(now, packet.to());
+                sender.swim.tcpChanged(now, packet.to(), TcpEvent.REFUSED);
             }
         }
     }

@@ -3,6 +3,7 @@ package io.gossipdiscovery.attacks;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.node.Network;
 import io.gossipdiscovery.swim.message.TransportKind;
+import io.gossipdiscovery.swim.runtime.TcpEvent;
 import io.gossipdiscovery.transport.EventLoopThread;
 import io.gossipdiscovery.transport.Transport;
 import io.gossipdiscovery.transport.TransportListener;
@@ -91,7 +92,7 @@ final class TappedNetwork implements Network {
             if (passes(TransportKind.TCP, to, packet)) {
                 sockets.sendTcp(to, packet);
             } else {
-                eventLoop.execute(() -> listener.tcpAccepted(to));
+                eventLoop.execute(() -> listener.tcpChanged(to, TcpEvent.ACCEPTED));
             }
         }
 
@@ -152,11 +153,6 @@ final class TappedNetwork implements Network {
         @Override
         public void flush() {
             sockets.flush();
-        }
-
-        @Override
-        public void whenSent(Runnable task) {
-            sockets.whenSent(task);
         }
 
         @Override

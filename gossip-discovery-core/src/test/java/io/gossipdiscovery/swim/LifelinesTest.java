@@ -15,6 +15,7 @@ import io.gossipdiscovery.swim.message.Message;
 import io.gossipdiscovery.swim.message.Rumor;
 import io.gossipdiscovery.swim.message.TransportKind;
 import io.gossipdiscovery.swim.message.WireFormat;
+import io.gossipdiscovery.swim.runtime.TcpEvent;
 
 import org.junit.jupiter.api.Test;
 
@@ -72,7 +73,7 @@ class LifelinesTest {
         TestNode node = withLifelines(A, B, C);
         answerLifeline(node, A);
         node.sent.clear();
-        node.swim.lifelineBroken(node.now, A.address());
+        node.swim.tcpChanged(node.now, A.address(), TcpEvent.LIFELINE_BROKEN);
         assertThat(node.sent)
                 .filteredOn(s -> s.message() instanceof Message.Ping)
                 .extracting(TestNode.Sent::transport)
@@ -84,7 +85,7 @@ class LifelinesTest {
     void aRefusalAfterAWorkingLifelineIsEvidence() {
         TestNode node = withLifelines(A, B, C);
         answerLifeline(node, A);
-        node.swim.lifelineBroken(node.now, A.address());
+        node.swim.tcpChanged(node.now, A.address(), TcpEvent.LIFELINE_BROKEN);
         node.tcpRefused(A);
         node.run(41);
         node.run(20);
@@ -95,7 +96,7 @@ class LifelinesTest {
     @Test
     void aRefusedLifelineIsNoEvidenceUnlessOneWorkedBefore() {
         TestNode node = withLifelines(A, B, C);
-        node.swim.lifelineBroken(node.now, A.address());
+        node.swim.tcpChanged(node.now, A.address(), TcpEvent.LIFELINE_BROKEN);
         node.tcpRefused(A);
         node.run(41);
         assertThat(node.member(A).status()).isEqualTo(MemberStatus.ALIVE);
@@ -105,13 +106,13 @@ class LifelinesTest {
     void aBreakWithoutALifelineIsIgnored() {
         TestNode node = withLifelines(A, B, C);
         answerLifeline(node, A);
-        node.swim.lifelineBroken(node.now, A.address());
+        node.swim.tcpChanged(node.now, A.address(), TcpEvent.LIFELINE_BROKEN);
         for (Message.Ping ping : node.takeSent(Message.Ping.class)) {
             node.receive(A, new Message.Ack(ping.sequence(), 0));
         }
         node.sent.clear();
-        node.swim.lifelineBroken(node.now, A.address());
-        node.swim.lifelineBroken(node.now, nodeId(9, 1).address());
+        node.swim.tcpChanged(node.now, A.address(), TcpEvent.LIFELINE_BROKEN);
+        node.swim.tcpChanged(node.now, nodeId(9, 1).address(), TcpEvent.LIFELINE_BROKEN);
         assertThat(node.sent).isEmpty();
     }
 
@@ -121,7 +122,7 @@ class LifelinesTest {
         answerLifeline(node, A);
         node.receive(A, new Rumor.Left(A, 1, 0));
         node.sent.clear();
-        node.swim.lifelineBroken(node.now, A.address());
+        node.swim.tcpChanged(node.now, A.address(), TcpEvent.LIFELINE_BROKEN);
         assertThat(node.takeSent(Message.Ping.class)).isEmpty();
     }
 
@@ -129,7 +130,7 @@ class LifelinesTest {
     void aBrokenLifelineIsOpenedAgainAfterTenSeconds() {
         TestNode node = withLifelines(A, B, C);
         node.lifelines.clear();
-        node.swim.lifelineBroken(node.now, A.address());
+        node.swim.tcpChanged(node.now, A.address(), TcpEvent.LIFELINE_BROKEN);
         node.runWithReplies(9_900);
         assertThat(node.lifelines).isEmpty();
         node.runWithReplies(200);

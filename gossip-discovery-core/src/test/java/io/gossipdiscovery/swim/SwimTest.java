@@ -16,6 +16,7 @@ import io.gossipdiscovery.swim.message.Message;
 import io.gossipdiscovery.swim.message.Rejection;
 import io.gossipdiscovery.swim.message.Rumor;
 import io.gossipdiscovery.swim.message.TransportKind;
+import io.gossipdiscovery.swim.runtime.TcpEvent;
 
 import org.junit.jupiter.api.Test;
 
@@ -179,7 +180,7 @@ class SwimTest {
         while (node.sent.stream().noneMatch(s -> s.transport() == TransportKind.TCP)) {
             node.run(10);
         }
-        node.swim.tcpAccepted(node.now, A.address());
+        node.swim.tcpChanged(node.now, A.address(), TcpEvent.ACCEPTED);
         node.run(1_000);
         assertThat(node.member(A).status()).isEqualTo(MemberStatus.SUSPECT);
         assertThat(node.sentRumors(Rumor.Suspect.class))

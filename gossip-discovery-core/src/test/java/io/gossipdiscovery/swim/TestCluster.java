@@ -11,6 +11,7 @@ import io.gossipdiscovery.swim.message.RumorCodec;
 import io.gossipdiscovery.swim.message.TransportKind;
 import io.gossipdiscovery.swim.message.WireFormat;
 import io.gossipdiscovery.swim.runtime.Outbox;
+import io.gossipdiscovery.swim.runtime.TcpEvent;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -142,7 +143,7 @@ final class TestCluster {
                             receiver.receive(now, transport, from.address(), copy);
                         }
                         if (receiver != null && sender != null && transport == TransportKind.TCP) {
-                            sender.tcpAccepted(now, to);
+                            sender.tcpChanged(now, to, TcpEvent.ACCEPTED);
                         }
                     });
         }

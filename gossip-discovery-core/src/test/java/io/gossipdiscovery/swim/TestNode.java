@@ -19,6 +19,7 @@ import io.gossipdiscovery.swim.message.TransportKind;
 import io.gossipdiscovery.swim.message.WireFormat;
 import io.gossipdiscovery.swim.runtime.Outbox;
 import io.gossipdiscovery.swim.runtime.SwimListener;
+import io.gossipdiscovery.swim.runtime.TcpEvent;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -99,12 +100,12 @@ final class TestNode implements Outbox, SwimListener {
 
     /** A TCP connection to a member worked. */
     void tcpAccepted(NodeId member) {
-        swim.tcpAccepted(now, member.address());
+        swim.tcpChanged(now, member.address(), TcpEvent.ACCEPTED);
     }
 
     /** A TCP connection to a member was refused. */
     void tcpRefused(NodeId member) {
-        swim.tcpRefused(now, member.address());
+        swim.tcpChanged(now, member.address(), TcpEvent.REFUSED);
     }
 
     /** Receives rumors. */

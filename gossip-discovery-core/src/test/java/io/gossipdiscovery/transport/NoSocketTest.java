@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.swim.message.TransportKind;
-import io.netty.channel.ChannelException;
-import io.netty.channel.socket.SocketChannel;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -13,6 +11,7 @@ import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.List;
 
@@ -60,12 +59,13 @@ class NoSocketTest {
                         () -> {
                             end.transport.openLifeline(NOBODY, ByteBuffer.wrap(PACKET));
                             end.transport.closeLifeline(NOBODY);
+                            end.transport.flush();
                         })
                 .syncUninterruptibly();
         assertThat(end.broken).isEmpty();
     }
 
-    private static SocketChannel none() {
-        throw new ChannelException("no file descriptor is left");
+    private static SocketChannel none() throws IOException {
+        throw new IOException("no file descriptor is left");
     }
 }

@@ -3,6 +3,7 @@ package io.gossipdiscovery.transport;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.swim.message.Rejection;
 import io.gossipdiscovery.swim.message.TransportKind;
+import io.gossipdiscovery.swim.runtime.TcpEvent;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -43,10 +44,11 @@ final class RecordingEnd implements TransportListener {
                         () -> {
                             if (kind == TransportKind.UDP) {
                                 transport.sendUdp(to, ByteBuffer.wrap(packet));
-                                transport.flush();
+
                             } else {
                                 transport.sendTcp(to, ByteBuffer.wrap(packet));
                             }
+                            transport.flush();
                         });
     }
 
@@ -56,6 +58,7 @@ final class RecordingEnd implements TransportListener {
 
     void openLifeline(Address to, byte[] packet) {
         eventLoop.loop().execute(() -> transport.openLifeline(to, ByteBuffer.wrap(packet)));
+        eventLoop.execute(transport::flush);
     }
 
     void closeLifeline(Address to) {
@@ -63,18 +66,12 @@ final class RecordingEnd implements TransportListener {
     }
 
     @Override
-    public void tcpAccepted(Address to) {
-        delivered.add(to);
-    }
-
-    @Override
-    public void tcpRefused(Address to) {
-        refused.add(to);
-    }
-
-    @Override
-    public void lifelineBroken(Address to) {
-        broken.add(to);
+    public void tcpChanged(Address to, TcpEvent event) {
+        switch (event) {
+            case ACCEPTED -> delivered.add(to);
+            case REFUSED -> refused.add(to);
+            case LIFELINE_BROKEN -> broken.add(to);
+        }
     }
 
     @Override

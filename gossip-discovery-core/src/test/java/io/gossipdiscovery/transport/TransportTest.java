@@ -22,7 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** Tests UDP and TCP over real sockets, with each kind of event loop that this machine has. */
+/** Tests UDP and TCP over real sockets. */
 class TransportTest {
     private final List<EventLoopThread> eventLoops = new ArrayList<>();
     private final List<Socket> guests = new ArrayList<>();
@@ -68,7 +68,7 @@ class TransportTest {
     @Test
     void packetsThatAreTooLargeAreNotSent() throws IOException {
         RecordingEnd one = end("127.0.0.1");
-        one.send(TransportKind.UDP, one.address, new byte[SocketTransport.MAX_UDP_BYTES + 1]);
+        one.send(TransportKind.UDP, one.address, new byte[UdpSocket.MAX_BYTES + 1]);
         one.send(TransportKind.TCP, one.address, new byte[TcpTransport.MAX_BYTES + 1]);
         Await.until("dropped", () -> one.count("udp.dropped") == 1);
         Await.until("dropped", () -> one.count("tcp.dropped") == 1);
@@ -97,6 +97,7 @@ class TransportTest {
                             for (int i = 0; i < 5; i++) {
                                 one.transport.sendTcp(two.address, ByteBuffer.wrap(new byte[] {1}));
                             }
+                            one.transport.flush();
                         });
         Await.until("two arrive", () -> two.arrivals.size() == 2);
         Await.until("two are sent", () -> one.count("tcp.sent") == 2);

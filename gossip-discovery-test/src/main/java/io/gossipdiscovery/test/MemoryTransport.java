@@ -2,6 +2,7 @@ package io.gossipdiscovery.test;
 
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.swim.message.TransportKind;
+import io.gossipdiscovery.swim.runtime.TcpEvent;
 import io.gossipdiscovery.transport.Counters;
 import io.gossipdiscovery.transport.Counters.Count;
 import io.gossipdiscovery.transport.Transport;
@@ -77,10 +78,10 @@ final class MemoryTransport implements Transport {
             counters.add(Count.TCP_SENT, 1);
             counters.add(Count.TCP_BYTES_SENT, packet.remaining());
             other.get().deliver(TransportKind.TCP, address, copy(packet));
-            arrive(listener -> listener.tcpAccepted(to));
+            arrive(listener -> listener.tcpChanged(to, TcpEvent.ACCEPTED));
         } else {
             counters.add(Count.TCP_FAILED, 1);
-            arrive(listener -> listener.tcpRefused(to));
+            arrive(listener -> listener.tcpChanged(to, TcpEvent.REFUSED));
         }
     }
 
@@ -91,7 +92,7 @@ final class MemoryTransport implements Transport {
             counters.add(Count.LIFELINES_OPENED, 1);
             other.get().deliver(TransportKind.TCP, address, copy(packet));
         } else {
-            arrive(listener -> listener.lifelineBroken(to));
+            arrive(listener -> listener.tcpChanged(to, TcpEvent.LIFELINE_BROKEN));
         }
     }
 
@@ -102,11 +103,6 @@ final class MemoryTransport implements Transport {
 
     @Override
     public void flush() {} // packets are sent at once
-
-    @Override
-    public void whenSent(Runnable action) {
-        later(action);
-    }
 
     @Override
     public void close() {
@@ -128,7 +124,7 @@ final class MemoryTransport implements Transport {
         holder.later(
                 () -> {
                     holder.counters.add(Count.LIFELINES_BROKEN, 1);
-                    holder.take(listener -> listener.lifelineBroken(address));
+                    holder.take(listener -> listener.tcpChanged(address, TcpEvent.LIFELINE_BROKEN));
                 });
     }
 

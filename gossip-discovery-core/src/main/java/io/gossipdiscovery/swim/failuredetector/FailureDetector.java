@@ -14,6 +14,7 @@ import io.gossipdiscovery.swim.message.Packet;
 import io.gossipdiscovery.swim.message.Rumor;
 import io.gossipdiscovery.swim.message.TransportKind;
 import io.gossipdiscovery.swim.runtime.SwimContext;
+import io.gossipdiscovery.swim.runtime.TcpEvent;
 
 /**
  * Probes one member after the other, one in each interval (SWIM 3.1).
@@ -225,18 +226,12 @@ public final class FailureDetector {
         }
     }
 
-    /** Records an accepted TCP connection. The peer's host is up, but its process may be frozen. */
-    public void tcpAccepted(Address address) {
-        prober.tcpAccepted(address);
-    }
-
-    /** Handles a refused TCP connection. The process may have ended, or a firewall refused it. */
-    public void tcpRefused(Address address) {
-        prober.tcpRefused(address);
-    }
-
-    public void lifelineBroken(Address address) {
-        lifelines.broken(address);
+    public void tcpChanged(Address to, TcpEvent event) {
+        switch (event) {
+            case ACCEPTED -> prober.tcpAccepted(to);
+            case REFUSED -> prober.tcpRefused(to);
+            case LIFELINE_BROKEN -> lifelines.broken(to);
+        }
     }
 
     /** Probes a member now, for example because a call to it failed. */

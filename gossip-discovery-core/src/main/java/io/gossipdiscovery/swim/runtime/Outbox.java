@@ -13,14 +13,14 @@ public interface Outbox {
     void sendUdp(Address to, ByteBuffer packet);
 
     /**
-     * Sends a packet over a new TCP connection. The implementation later calls {@code
-     * Swim.tcpAccepted} or {@code Swim.tcpRefused}, but neither after a timeout or other failure.
+     * Sends a packet over a new TCP connection. If the connection is accepted or refused, the
+     * transport later calls {@code Swim.tcpChanged}. It reports no timeout or other failure.
      */
     void sendTcp(Address to, ByteBuffer packet);
 
     /**
      * Sends the packet over a TCP connection that then stays open, at most one per address. If the
-     * connection fails or the peer closes it, the transport calls {@code Swim.lifelineBroken}.
+     * connection fails or the peer closes it, the transport calls {@code Swim.tcpChanged}.
      */
     void openLifeline(Address to, ByteBuffer packet);
 

@@ -20,6 +20,7 @@ import io.gossipdiscovery.swim.message.TransportKind;
 import io.gossipdiscovery.swim.message.WireFormat;
 import io.gossipdiscovery.swim.runtime.Outbox;
 import io.gossipdiscovery.swim.runtime.SwimListener;
+import io.gossipdiscovery.swim.runtime.TcpEvent;
 
 import org.jspecify.annotations.Nullable;
 
@@ -129,7 +130,7 @@ final class CheckedNode implements Outbox, SwimListener {
 
     void lifelineBroken(long now, Address to) {
         if (lifelines.remove(to)) {
-            swim.lifelineBroken(now, to);
+            swim.tcpChanged(now, to, TcpEvent.LIFELINE_BROKEN);
         }
     }
 

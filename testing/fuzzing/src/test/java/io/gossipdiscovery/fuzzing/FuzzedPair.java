@@ -9,6 +9,7 @@ import io.gossipdiscovery.swim.message.Message;
 import io.gossipdiscovery.swim.message.Packet;
 import io.gossipdiscovery.swim.message.PacketReader;
 import io.gossipdiscovery.swim.message.TransportKind;
+import io.gossipdiscovery.swim.runtime.TcpEvent;
 
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -52,8 +53,8 @@ final class FuzzedPair implements CheckedNode.Network {
             case WAIT -> runFor(nanos, false);
             case PAUSE -> runFor(nanos, true);
             case CONNECT -> isConnected = argument % 2 == 1;
-            case TCP_ACCEPTED -> node.swim.tcpAccepted(now, member(argument));
-            case TCP_REFUSED -> node.swim.tcpRefused(now, member(argument));
+            case TCP_ACCEPTED -> node.swim.tcpChanged(now, member(argument), TcpEvent.ACCEPTED);
+            case TCP_REFUSED -> node.swim.tcpChanged(now, member(argument), TcpEvent.REFUSED);
             case LIFELINE_BROKEN -> node.lifelineBroken(now, member(argument));
             case CHECK_NOW -> node.swim.checkNow(now, member(argument));
             case REGISTER -> register(argument);

@@ -9,6 +9,7 @@ import io.gossipdiscovery.swim.Swim;
 import io.gossipdiscovery.swim.message.TransportKind;
 import io.gossipdiscovery.swim.runtime.Outbox;
 import io.gossipdiscovery.swim.runtime.SwimListener;
+import io.gossipdiscovery.swim.runtime.TcpEvent;
 
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -54,17 +55,17 @@ public class SwimProtocol implements Protocol {
 
     @Override
     public void tcpAccepted(long nowNanos, Address to) {
-        swim.tcpAccepted(nowNanos, to);
+        swim.tcpChanged(nowNanos, to, TcpEvent.ACCEPTED);
     }
 
     @Override
     public void tcpRefused(long nowNanos, Address to) {
-        swim.tcpRefused(nowNanos, to);
+        swim.tcpChanged(nowNanos, to, TcpEvent.REFUSED);
     }
 
     @Override
     public void lifelineBroken(long nowNanos, Address to) {
-        swim.lifelineBroken(nowNanos, to);
+        swim.tcpChanged(nowNanos, to, TcpEvent.LIFELINE_BROKEN);
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.gossipdiscovery.swim.message.TransportKind;
 import io.gossipdiscovery.swim.message.WireFormat;
 import io.gossipdiscovery.swim.runtime.Outbox;
 import io.gossipdiscovery.swim.runtime.SwimListener;
+import io.gossipdiscovery.swim.runtime.TcpEvent;
 
 import org.jspecify.annotations.Nullable;
 
@@ -124,7 +125,7 @@ final class ExploredNode implements Outbox, SwimListener {
     void tcpAccepted(int by) {
         if (swim != null) {
             addInput(-20 - by ^ nodes.now());
-            swim.tcpAccepted(nodes.now(), address(by));
+            swim.tcpChanged(nodes.now(), address(by), TcpEvent.ACCEPTED);
         }
     }
 
