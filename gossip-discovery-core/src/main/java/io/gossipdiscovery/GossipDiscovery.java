@@ -80,7 +80,9 @@ public final class GossipDiscovery implements AutoCloseable {
         return new GossipDiscovery(Node.start(config, all, network, List.of(listeners)));
     }
 
-    /** Returns the id of this node. It changes if another process claims the same address. */
+    /**
+     * Returns the id of this node. In rare cases a running node takes a new id, so do not cache it.
+     */
     public NodeId self() {
         return node.view().self();
     }
@@ -111,8 +113,8 @@ public final class GossipDiscovery implements AutoCloseable {
      * Calls the watcher with the current snapshot, and again after each change. Calls do not
      * overlap, and a slow watcher skips snapshots. If the watcher throws, the exception is logged.
      *
-     * @param snapshot {@link #catalog} or {@link #members} of this node
-     * @param executor runs the watcher; must not run it on the thread that submits it
+     * @param snapshot what to watch: {@code node::catalog} or {@code node::members}
+     * @param executor runs the watcher; must have a thread of its own
      */
     public <T> Subscription watch(
             Supplier<T> snapshot, Consumer<? super T> watcher, Executor executor) {

@@ -34,8 +34,8 @@ public record ClusterSettings(
     /**
      * Compares the settings of several members to find values that differ from the most common one.
      *
-     * @param answers each member's settings as lines such as {@code probe.interval=1s}. Lines with
-     *     a space before the first {@code =} are ignored
+     * @param answers lines such as {@code probe.interval=1s}, by member address. Other lines are
+     *     ignored
      * @param missing live members that did not answer
      */
     public static ClusterSettings compare(Map<String, List<String>> answers, List<String> missing) {

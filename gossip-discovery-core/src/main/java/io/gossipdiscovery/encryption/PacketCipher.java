@@ -87,9 +87,8 @@ public final class PacketCipher {
     }
 
     /**
-     * Returns whether the peer's list of keys is known to end with the same key as this node's. Key
-     * rotation starts by adding the new key at the end, so this shows whether the peer has it yet.
-     * Thread-safe.
+     * Returns whether a peer has reached the same step of a key rotation as this node, judged by
+     * the last key in both lists. Thread-safe.
      */
     public boolean hasLastKey(Address node) {
         return lastKeys.getOrDefault(node, -1) == keys.last().mark();
@@ -239,9 +238,8 @@ public final class PacketCipher {
         private static final long serialVersionUID = 1L;
 
         /**
-         * Maximum number of entries, which bounds the memory used. Once the entry for a sender is
-         * evicted, this node can no longer detect that an earlier packet of that sender is being
-         * replayed.
+         * Maximum number of remembered senders. Beyond it, the one that was silent longest is
+         * forgotten, and replays of its old packets are no longer detected.
          */
         private static final int CAPACITY = 1 << 17;
 

@@ -43,8 +43,8 @@ public final class History implements SwimListener {
     private static final Duration PUBLISHED_INTERVAL = Duration.ofMinutes(10);
 
     /**
-     * The event log notes each application event name at most once in ten minutes. It notes at most
-     * this many names in that time, so that they do not crowd out other entries.
+     * Maximum number of application events that the event log records in ten minutes. More would
+     * crowd out its other entries.
      */
     private static final int MAX_PUBLISHED = 32;
 
@@ -169,7 +169,7 @@ public final class History implements SwimListener {
         }
     }
 
-    /** Creates an event about a member, using its last snapshot that included services. */
+    /** Creates an event about a member, with the current time. */
     private ClusterEvent event(Kind kind, NodeId member) {
         return new ClusterEvent(now(), kind, named(member));
     }
@@ -237,8 +237,8 @@ public final class History implements SwimListener {
     }
 
     /**
-     * Records when this node loses contact with all peers. Recovery is recorded in {@link
-     * #probeEnded} instead, because {@code isIsolated} also becomes false after a timeout.
+     * Records an event when this node loses contact with all peers. The end of the outage is
+     * recorded only when a probe is answered again.
      */
     @Override
     public synchronized void isolationChanged(boolean isIsolated) {

@@ -32,7 +32,7 @@ final class MemberHistory {
     /** Maximum number of history entries per member. The oldest is dropped first. */
     static final int MAX_STEPS = 24;
 
-    /** Upper bound for the time since a member's death. Larger values in a rumor are clamped. */
+    /** A rumor states how long ago a member died. Ages above this are cut, to prevent overflow. */
     private static final long MAX_AGE_SECONDS = Duration.ofDays(7).toSeconds();
 
     private final History history;
@@ -43,9 +43,8 @@ final class MemberHistory {
     @Nullable Member latest;
 
     /**
-     * The latest snapshot of the member that had service instances, or its first snapshot if none
-     * had any. A member is named after its first instance, so this lets events name it after its
-     * instances are gone.
+     * The last known state of the member in which it had services, if there was one. Events use it
+     * to show a service name even after the member has deregistered.
      */
     @Nullable Member named;
 
@@ -140,8 +139,7 @@ final class MemberHistory {
     }
 
     /**
-     * Returns the status details to record after a member has changed, such as since when it has
-     * had its status.
+     * Works out since when the member and each of its instances have had their current status.
      *
      * @param before previous state of the member, or null if it is new or has restarted
      */
@@ -206,7 +204,8 @@ final class MemberHistory {
     /**
      * Records a suspicion about the member. Called before its status changes.
      *
-     * @param deadAt when the member will be declared dead, or null if the suspicion is refuted
+     * @param deadAt when the member will be declared dead, or null if the suspect is this node
+     *     itself
      */
     void suspected(Rumor.Suspect suspicion, int reporters, @Nullable Instant deadAt) {
         FailureEvidence evidence = suspicion.evidence();
@@ -264,8 +263,8 @@ final class MemberHistory {
     }
 
     /**
-     * Adds an event to the event log, unless this node is rejoining the cluster. Events about this
-     * node itself are added only if they report a change of instance status.
+     * Adds an event to the event log. Skips the apparent joins that this node sees when it rebuilds
+     * its member list after a long pause, and most events about this node itself.
      */
     private void addEvent(ClusterEvent event) {
         boolean isOwn = named != null && named.id().address().equals(history.self.address());

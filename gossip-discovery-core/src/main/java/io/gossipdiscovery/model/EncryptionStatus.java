@@ -7,9 +7,9 @@ import java.util.List;
  *
  * @param keys ids of the keys that the node accepts, or {@code plain} for no encryption. The node
  *     encrypts with the first one
- * @param membersWithoutLastKey live members whose key list is not known to end with the same key as
- *     this node's. During a key rotation, wait until this list is empty before changing the keys
- *     again. Always empty if there is only one key
+ * @param membersWithoutLastKey live members that may not have the updated list of keys yet. During
+ *     a key rotation, wait until this list is empty before changing the keys again. Always empty if
+ *     there is only one key
  */
 public record EncryptionStatus(List<String> keys, List<Address> membersWithoutLastKey) {
     public EncryptionStatus {

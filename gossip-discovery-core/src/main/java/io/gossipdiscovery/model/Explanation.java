@@ -16,8 +16,7 @@ import java.util.Optional;
  * @param agreement whether the member has the same view of the cluster as this node
  * @param lastReply when the member last replied to a probe from this node, or null
  * @param steps the member's history, oldest first. Empty if the member never had a problem
- * @param confirmations number of live members whose view of the cluster has matched this node's
- *     since the newest history entry
+ * @param confirmations number of peers that are known to agree with this node about the member
  */
 public record Explanation(
         Address address,
@@ -140,8 +139,8 @@ public record Explanation(
     /**
      * A report that a member is suspect or dead.
      *
-     * @param by {@link Member#name names} of the one or two reporters
-     * @param reporters number of reporters so far
+     * @param by names of the nodes that made this report
+     * @param reporters total number of nodes that have reported the member so far
      * @param deadAt when the suspicion times out; null if it is refuted or the member is dead
      */
     public record Report(

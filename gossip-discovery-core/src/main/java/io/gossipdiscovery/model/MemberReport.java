@@ -10,8 +10,8 @@ import java.util.List;
  *
  * @param udp timing of the latest UDP packets exchanged with the member
  * @param tcp timing of the latest TCP packets exchanged with the member, if any
- * @param history the member's history, one line per event. Empty unless only this member was
- *     requested. A node's report about itself also lists its settings (without keys) and counters
+ * @param history what happened to the member, one line per event. Empty if the client asked about
+ *     all members at once. A node's report on itself adds lines with its settings and counters
  */
 public record MemberReport(
         NodeId member, MemberStatus status, Traffic udp, Traffic tcp, List<String> history) {

@@ -174,10 +174,7 @@ final class MessageHandlers implements SwimListener {
         return waitingBytes.get() > MAX_WAITING_BYTES;
     }
 
-    /**
-     * Queues an application callback for a received message. Until the callback starts, the size of
-     * the message counts toward the memory limit for waiting messages.
-     */
+    /** Queues a callback of the application, and counts its message as waiting until it runs. */
     private void run(int payloadBytes, Runnable code) {
         long bytes = MESSAGE_BYTES + payloadBytes;
         waitingBytes.addAndGet(bytes);

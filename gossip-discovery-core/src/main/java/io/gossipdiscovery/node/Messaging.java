@@ -49,8 +49,8 @@ public final class Messaging {
     static final long BYTES_PER_SECOND = 8L << 20;
 
     /**
-     * An event is sent to every peer, so the rate limit for publishing counts its size once per
-     * peer. A node with fewer peers than this is treated as if it had this many.
+     * The rate limit for events assumes at least this many receivers, so that a node in a tiny
+     * cluster cannot publish too fast.
      */
     private static final int MIN_MEMBERS = 8;
 

@@ -188,8 +188,8 @@ public final class Node implements ProtocolDriver.Owner {
     }
 
     /**
-     * Returns the mutable map of custom values, by name, that should be equal on all nodes. {@link
-     * #compareSettings} compares them along with the settings.
+     * Returns the mutable map of extra values that {@link #compareSettings} compares between nodes,
+     * such as the version of Spring Boot.
      */
     public Map<String, String> facts() {
         return facts;

@@ -32,9 +32,7 @@ public final class NodeView implements SwimListener {
     private volatile List<Member> members = List.of();
     private volatile Catalog catalog = Catalog.EMPTY;
 
-    /**
-     * The member list that the catalog reflects. If {@link #members} differs, the catalog is stale.
-     */
+    /** The member list from which the catalog was last built. The catalog is rebuilt on demand. */
     private volatile List<Member> listed = members;
 
     private volatile int peers;

@@ -32,8 +32,8 @@ import java.util.function.Function;
 /** Handles a packet in three steps: read it, merge its rumors, answer its message. */
 final class PacketHandler {
     /**
-     * If a packet contains more than this many rumors, this node applies them to its member list
-     * but does not pass them on to other nodes.
+     * If a packet has more rumors than this, they are merged but not passed on. Such a packet is a
+     * bulk repair of this node's member list, and other nodes probably know its contents.
      */
     static final int MAX_GOSSIPED_RUMORS = 80;
 
@@ -64,8 +64,8 @@ final class PacketHandler {
     }
 
     /**
-     * Decodes a packet. Returns null if it is invalid or not addressed to this node's exact id. A
-     * ping sent to this address without that id still gets a reply, so the sender learns the id.
+     * Decodes a packet and checks its receiver. Returns null if no further handling is needed: the
+     * packet is invalid, was meant for an earlier process, or only asked for this node's id.
      */
     @Nullable Packet read(TransportKind transport, Address from, ByteBuffer bytes) {
         Packet packet;
@@ -154,8 +154,8 @@ final class PacketHandler {
     }
 
     /**
-     * Replies to a ping or a request for gossip. Then passes the packet to the failure detector,
-     * the sync and the application messages, which each handle their own message types.
+     * Reacts to the message in a packet. Pings and requests for gossip are answered here. For all
+     * other message types, the responsible part of the protocol is called.
      */
     void answer(Packet packet) {
         recordArrival(packet);
@@ -200,8 +200,8 @@ final class PacketHandler {
     }
 
     /**
-     * Tells a peer that the member at its address is listed as SUSPECT, DEAD or LEFT. The peer can
-     * then refute the rumor, or take a new id if the entry describes another process.
+     * If this node lists a peer as SUSPECT, DEAD or LEFT although it has just sent a packet, tells
+     * the peer so. The peer can then announce that it is alive.
      */
     private void sendStatusIfSuspect(NodeId node) {
         MemberState member = members.get(node.address());

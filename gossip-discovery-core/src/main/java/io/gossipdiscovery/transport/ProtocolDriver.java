@@ -33,8 +33,7 @@ public final class ProtocolDriver implements TransportListener {
         void turnEnded();
 
         /**
-         * Called when the protocol throws an exception, or when {@link #turnEnded}, the callback
-         * after each batch of work, does. The protocol keeps running.
+         * Called when handling a packet, command or timer throws an exception. The node goes on.
          */
         void failed(Throwable e);
 
@@ -53,9 +52,8 @@ public final class ProtocolDriver implements TransportListener {
     private static final long LATE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     /**
-     * When timers are overdue, waiting packets are read first, so that a probe does not time out
-     * while its reply is unread. The timers run after this many event loop iterations in a row
-     * without a packet. Accepting and reading a TCP packet may take two iterations.
+     * After a process pause, overdue timers wait until all queued packets are read. The sockets
+     * count as empty after this many event loop iterations without a packet.
      */
     private static final int EMPTY_TURNS = 3;
 

@@ -129,8 +129,8 @@ final class TcpTransport extends LoopSocket<ServerSocketChannel> {
     }
 
     /**
-     * Tracks an inbound connection until {@link #release}. At a connection limit, evicts the
-     * longest-idle connection whose packet is incomplete. Returns false if there is none to evict.
+     * Admits an inbound connection. At a connection limit, makes room by closing the one that has
+     * been idle longest. Returns false if no room can be made.
      */
     private boolean acquire(InboundConnection connection) {
         long fromHost = inbound.stream().filter(connection::isFromSameHost).count();

@@ -29,8 +29,8 @@ final class EventReceiver {
     static final int MAX_PUBLISHERS = MemberList.CAPACITY;
 
     /**
-     * When a publisher stops, this node announces the number of its last event, so that other nodes
-     * notice if they missed any. This is the minimum of the random delay before that announcement.
+     * Minimum delay between a publisher's end and this node's announcement of the last event it got
+     * from that publisher. The announcement lets other nodes notice that they missed events.
      */
     private static final long MIN_DELAY_NANOS = 1_000_000_000L;
 
@@ -171,9 +171,8 @@ final class EventReceiver {
         private long receivedNanos;
 
         /**
-         * When a publisher stops, its receivers announce its last event number in a {@link
-         * Message.PublisherEnded}. This is the highest number announced so far, kept to avoid
-         * repeating an announcement.
+         * After this publisher has stopped: the highest of its event numbers that any node has
+         * announced as final. This node makes its own announcement only if it knows a higher one.
          */
         private long reported;
 

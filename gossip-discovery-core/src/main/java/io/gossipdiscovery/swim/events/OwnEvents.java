@@ -59,9 +59,8 @@ final class OwnEvents {
     }
 
     /**
-     * Returns the number of the first event published at or after {@code nanos}, which is where
-     * delivery to a new member starts. If that event has already been dropped, its number is
-     * unknown, so this returns 1, the lowest event number.
+     * Returns the number of the first event published at or after the given time. If such events
+     * were already dropped, returns 1, so that the receiver is told that it has lost events.
      */
     long firstSince(long nanos) {
         if (droppedNanos >= nanos) {

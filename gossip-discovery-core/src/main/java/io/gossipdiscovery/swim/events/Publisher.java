@@ -235,10 +235,7 @@ final class Publisher {
          */
         private boolean usesTcp;
 
-        /**
-         * Whether this node is waiting for the member to confirm the events sent to it, or for its
-         * first reply, which determines the first event to send.
-         */
+        /** Whether this node is waiting for the member to say which events it has received. */
         private boolean isWaiting() {
             return start == 0 || sent >= next;
         }

@@ -28,16 +28,14 @@ public final class FailureDetector {
     static final int VERIFIERS = 10;
 
     /**
-     * Number of probes per interval, instead of one, while this node gets no replies or may have
-     * learned of made-up members from a faulty peer. More probes find a reachable member, or expose
-     * the made-up ones, sooner.
+     * Number of probes per interval while this node is unsure which members are reachable, for
+     * example after it was cut off. Normally there is one probe per interval.
      */
     private static final int SEARCH_PROBES = 8;
 
     /**
-     * A faulty node can gossip made-up members, and probing those delays the detection of real
-     * failures. While this seems to be happening, this many extra probes per interval go to members
-     * that have answered before.
+     * Extra probes per interval for members that have answered before. Used while the list may
+     * contain forged members, so that probing those does not delay the detection of real failures.
      */
     private static final int PROVEN_PROBES = 3;
 

@@ -24,10 +24,7 @@ final class Isolation {
     /** In clusters smaller than this, a node never assumes that it is cut off. */
     private static final int MIN_CLUSTER_SIZE = 4;
 
-    /**
-     * This node stops assuming it is cut off once more members than this, or over half of all ALIVE
-     * members, have replied.
-     */
+    /** If more than this many members reply, this node no longer assumes that it is cut off. */
     private static final int MAX_ANSWERS = 2;
 
     private final SwimContext context;
@@ -49,9 +46,10 @@ final class Isolation {
     }
 
     /**
-     * Returns whether this node may itself be cut off, and so should wait before it declares a
-     * suspect dead. This is the case if it already counts as isolated, if one more failed probe
-     * would make it so, or if several probes failed and none succeeded since {@code sinceNanos}.
+     * Returns whether recent probes failed so often that this node's own network may be at fault.
+     * It must then wait before it declares a suspect dead.
+     *
+     * @param sinceNanos when the suspicion began
      */
     boolean mayBeIsolated(long sinceNanos) {
         boolean isSilent = failedProbes + doubtfulProbes > 1 && !hasAnswerSince(sinceNanos);

@@ -31,14 +31,14 @@ final class Lifelines {
     static final long UPDATE_DELAY_NANOS = 250_000_000L;
 
     /**
-     * While many nodes join, the choice of members to monitor would soon be outdated. So each join
-     * postpones that choice further, by this time multiplied by the cluster size.
+     * While many nodes join, this node waits before it opens the connections that detect crashes.
+     * Each member of the cluster lengthens the wait by this time.
      */
     private static final long GROWTH_DELAY_NANOS = 10_000_000L;
 
     /**
-     * While many nodes are joining, each join postpones choosing the members that this node
-     * monitors over TCP. After this much time, further joins no longer postpone the choice.
+     * Maximum time for which a series of joins can delay opening the connections that detect
+     * crashes.
      */
     private static final long MAX_GROWTH_NANOS = 30_000_000_000L;
 
@@ -64,11 +64,7 @@ final class Lifelines {
 
     private final Timer update = new Timer();
 
-    /**
-     * The TCP connections are updated with a delay after the member list changes. This is the time
-     * of the oldest change still waiting, which limits how long further joins can postpone the
-     * update.
-     */
+    /** When the pending update of the monitoring connections was first scheduled. */
     private long firstChangeNanos;
 
     Lifelines(SwimContext context, MemberList members, PacketSender sender, Prober prober) {
@@ -80,9 +76,7 @@ final class Lifelines {
     }
 
     /**
-     * When a member joins, leaves, dies or restarts, schedules a new choice of the members that
-     * this node monitors through idle TCP connections. If this node itself is leaving, tells the
-     * members that monitor it instead.
+     * If a member has come or gone, schedules an update of the TCP connections that detect crashes.
      */
     void memberChanged(MemberChange change) {
         if (count == 0 || !change.isArrivalOrDeparture()) {

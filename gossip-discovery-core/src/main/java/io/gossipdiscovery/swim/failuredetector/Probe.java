@@ -72,9 +72,8 @@ final class Probe {
     }
 
     /**
-     * Returns whether other members confirm that the target does not reply, so the fault is
-     * probably not this node's. Of the members asked to ping the target, at least one must have
-     * reported no reply, and all that are ALIVE must have reported back.
+     * Returns whether the members that were asked to ping the target also got no reply from it. If
+     * so, the fault is probably the target's and not this node's.
      */
     boolean isConfirmed() {
         return !nacks.isEmpty()

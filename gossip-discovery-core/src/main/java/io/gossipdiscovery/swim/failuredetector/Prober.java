@@ -43,7 +43,10 @@ final class Prober {
      */
     private static final int MEMBERS_PER_TIMEOUT = 256;
 
-    /** Time after a member change during which large clusters use longer probe timeouts. */
+    /**
+     * Time for which a large cluster is assumed to be busy with gossip after any member's status or
+     * metadata has changed. Probes wait longer for replies meanwhile.
+     */
     private static final long NEWS_NANOS = 10_000_000_000L;
 
     /**
@@ -154,9 +157,8 @@ final class Prober {
     }
 
     /**
-     * Returns the factor by which to extend the probe timeout while peers may reply slowly: during
-     * a burst of joins, or shortly after a member changed in a large cluster. A result of 0 or 1
-     * means no extension.
+     * Returns how many times longer a probe should wait because the cluster is busy, for example
+     * while many nodes join. Results below 2 mean the normal timeout.
      */
     private int clusterFactor() {
         if (someMembersMayNotExist()) {
@@ -215,8 +217,8 @@ final class Prober {
     }
 
     /**
-     * Whether a failed probe may be this node's fault. It usually may. The exception is a target
-     * that has never replied while other members do: such a target probably does not exist.
+     * Returns whether a failed probe may mean that this node itself is slow or cut off. Returns
+     * false if other members do reply and the target has never done so.
      */
     private boolean mayBeOwnFault(Probe probe) {
         return probe.targetExists()
@@ -262,9 +264,8 @@ final class Prober {
     }
 
     /**
-     * Declares a member dead because another process uses its address now. Accepts the reply only
-     * from a node with the probed address, because an attacker may redirect the ping to another
-     * node.
+     * Handles a reply which says that a new process runs at the probed address. Declares the old
+     * process dead, but only if the reply really comes from that address.
      */
     void handleReplaced(NodeId sender, Message.Replaced replaced) {
         Probe probe = bySequence.get(replaced.sequence());

@@ -30,8 +30,8 @@ import java.util.List;
  */
 public final class Gossiper {
     /**
-     * Maximum number of peers to which this node sends its own rumors directly. With more peers, it
-     * sends to half this number, and they gossip the rumor to the rest.
+     * Up to this many peers, a node sends news about itself directly to all of them. In a larger
+     * cluster, it tells only some peers, and gossip reaches the rest.
      */
     static final int MAX_DIRECT = 128;
 
@@ -39,8 +39,8 @@ public final class Gossiper {
     private static final int LEAVE_PACKETS = 64;
 
     /**
-     * A leaving node notifies members directly, one batch of them per round. This many rounds are
-     * needed to send the message at least twice to each receiver.
+     * Number of batches in which a leaving node sends its leave message. It is high enough for each
+     * receiver to get two copies, in case one is lost.
      */
     private static final int LEAVE_ROUNDS = 2 * MAX_DIRECT / LEAVE_PACKETS;
 
@@ -101,9 +101,8 @@ public final class Gossiper {
     }
 
     /**
-     * Returns whether the change announces a new process or a member's first service instances.
-     * While many nodes are joining, such changes spread by sync instead of gossip, to reduce
-     * traffic.
+     * Returns whether the change is part of a member's startup: the member either appears for the
+     * first time or registers its first services.
      */
     private static boolean isArrival(MemberChange change) {
         Member before = change.before();

@@ -258,9 +258,8 @@ public final class PacketSender {
     }
 
     /**
-     * Adds rumors to an outgoing packet. A receiver that is considered suspect, dead or gone is
-     * first told so, which lets it refute that. A live receiver then gets the queued rumors. Any
-     * other receiver gets this node's status instead, because it may consider this node dead.
+     * Fills an outgoing packet with queued rumors. If the receiver is unknown or considered dead,
+     * adds only the statuses of the two nodes, so that they can find each other again.
      *
      * @param target the receiver, or null if it is not a known member
      */

@@ -55,12 +55,11 @@ final class RumorQueue {
     }
 
     /**
-     * Adds as many rumors to a packet as fit.
+     * Adds as many queued rumors to a packet as fit, and drops those that were sent often enough.
      *
-     * @param copies number of times to send a short-lived rumor (suspicion or refutation)
-     * @param lastingCopies number of times to send any other rumor
-     * @param included member whose status rumor is in the packet already, or null. That rumor
-     *     counts as sent
+     * @param copies how often to send a suspicion or a refutation
+     * @param lastingCopies how often to send any other rumor
+     * @param included a member whose status the caller has already added to the packet, or null
      */
     void fill(PacketWriter packet, int copies, int lastingCopies, @Nullable Address included) {
         Entry includedEntry = included == null ? null : entries.get(new Key(included, true));

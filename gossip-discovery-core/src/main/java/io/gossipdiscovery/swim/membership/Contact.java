@@ -4,8 +4,8 @@ import io.gossipdiscovery.swim.message.TransportKind;
 import io.gossipdiscovery.swim.runtime.Timers;
 
 /**
- * What this node learned from its own contact with one process of a member. A restart clears it.
- * Written by the failure detector and by the code that sends and receives packets.
+ * What this node has observed itself when exchanging packets with a member, such as the time of the
+ * last reply. It is discarded when that member restarts.
  */
 public final class Contact {
     /** Whether the member has answered a probe, which shows that its address is not spoofed. */

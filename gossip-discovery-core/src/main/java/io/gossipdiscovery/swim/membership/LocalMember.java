@@ -166,8 +166,8 @@ public final class LocalMember {
     }
 
     /**
-     * Gives this node a new id that supersedes another process seen at the same address. Usually
-     * that process was an earlier run whose clock was ahead, which gave it a higher generation.
+     * Gives this node a new id if its generation is below the given one. Otherwise, peers would
+     * mistake this node for an outdated process at its address, and ignore it.
      */
     public void takeGenerationAbove(long generation) {
         if (generation > self.id.generation()) {
@@ -186,11 +186,7 @@ public final class LocalMember {
         members.update(self, alive, true, () -> self.incarnation = incarnation);
     }
 
-    /**
-     * Returns whether the generation, the number that orders the processes at one address, is far
-     * enough below its maximum for a node to choose a higher one. A node does that to override
-     * rumors about its old id.
-     */
+    /** Returns whether a node id with a higher generation than this one can still be created. */
     static boolean canBeExceeded(long generation) {
         return generation <= NodeId.MAX_GENERATION - MAX_GENERATION_STEP;
     }

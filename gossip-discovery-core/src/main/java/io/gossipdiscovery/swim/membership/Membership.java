@@ -25,8 +25,8 @@ public final class Membership {
     static final long NANOS_PER_SECOND = 1_000_000_000L;
 
     /**
-     * Seconds to remember a dead member whose id has so high a generation that no new id can
-     * supersede it. Kept short, because no process at that address can rejoin in the meantime.
+     * Seconds to remember a forged death report that uses the highest possible generation. The real
+     * node cannot override such a report, so it must be forgotten soon.
      */
     private static final long IRREFUTABLE_SECONDS = 10;
 
@@ -95,8 +95,8 @@ public final class Membership {
     }
 
     /**
-     * Whether a DEAD rumor arrived before the member had time to refute a suspicion. Such a rumor
-     * counts only as a suspicion, unless two nodes report that the member refused a connection.
+     * Returns whether to distrust a rumor that a member is dead: the rumor contains no proof, and
+     * the member has not yet had time to show that it is alive.
      */
     private boolean isTooEarly(Rumor.Dead dead, MemberState member) {
         return member.isLive()
@@ -106,9 +106,8 @@ public final class Membership {
     }
 
     /**
-     * Whether a DEAD rumor can be believed at once, because two different nodes report that the
-     * member refused their connections. The member itself does not count as a reporter, and this
-     * node counts only if it really reported a refusal.
+     * Returns whether a DEAD rumor can be believed at once, because it names two different nodes
+     * whose connections the member refused.
      */
     private boolean isProven(Rumor.Dead dead, MemberState member) {
         NodeId second = dead.secondReporter();
@@ -171,10 +170,9 @@ public final class Membership {
     }
 
     /**
-     * Returns the member, adding it as ALIVE if it is new or has restarted. That status is a
-     * placeholder (incarnation 0), which any status sent by the member overrides.
+     * Returns the member with this id. If it is unknown, adds it as ALIVE first.
      *
-     * @return null if a newer process is known at this address, or if the member list is full
+     * @return null if the member has restarted with a newer id, or if the member list is full
      */
     public @Nullable MemberState findOrAdd(NodeId id) {
         MemberState member = members.get(id.address());
@@ -319,9 +317,8 @@ public final class Membership {
     }
 
     /**
-     * Returns whether to pass a rumor on to other nodes. The ALIVE status that {@link #findOrAdd}
-     * merely assumes for a new member is not passed on. Neither is a rumor that the member could
-     * never refute, because it might circulate forever.
+     * Returns whether to pass a rumor on. Excludes a status that this node only assumed for an
+     * unknown sender, and forged rumors whose generation is too high to be overridden.
      */
     private static boolean isWorthGossiping(Rumor.StatusRumor rumor) {
         return rumor.incarnation() > 0 && !isIrrefutable(rumor);

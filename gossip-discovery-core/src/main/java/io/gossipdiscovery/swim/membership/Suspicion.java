@@ -133,10 +133,9 @@ public final class Suspicion {
     }
 
     /**
-     * Returns whether it is too early to believe a rumor that the suspect is dead, because the
-     * suspect may still show that it is alive. This holds for the first half of the minimum
-     * suspicion timeout. It holds for the whole timeout if the suspect seems paused: it accepts TCP
-     * connections but does not reply.
+     * Returns whether it is too early to believe another node's claim that the suspect is dead. The
+     * suspect first gets time to show that it is alive, and more time if it seems to be only
+     * paused.
      */
     boolean isTooEarlyForDead(long nowNanos) {
         return nowNanos < (isFrozen ? deadlineNanos() : startNanos + minimumNanos / 2);

@@ -197,10 +197,7 @@ final class Bytes {
         return sizePlusOne == 0 ? null : array(payload, (int) sizePlusOne - 1);
     }
 
-    /**
-     * Writes {@code value} if this object was created for writing, and otherwise reads a byte
-     * array. Never returns null: if the input encodes null, it returns {@code value} instead.
-     */
+    /** Writes or reads a byte array that is never null, preceded by its length. */
     byte[] content(byte[] value) {
         return Objects.requireNonNullElse(payload(value), value);
     }
@@ -239,11 +236,11 @@ final class Bytes {
     }
 
     /**
-     * Writes {@code value} if this object is a writer, or reads and returns a list if it is a
-     * reader. A list is encoded as its size followed by its elements.
+     * Writes or reads a list: first its size, then its elements.
      *
-     * @param example dummy value passed to {@code element} when reading
-     * @param element writes or reads one element in the same way
+     * @param value the list to write; ignored when reading
+     * @param example any element. When reading, it fills the unused argument of {@code element}
+     * @param element the function that writes or reads one element
      */
     <T> List<T> list(List<T> value, T example, UnaryOperator<T> element) {
         List<T> copy = new ArrayList<>();

@@ -246,7 +246,7 @@ public sealed interface Message {
 
     /** Answers a {@link ReportRequest}. Empty if the member is not known. */
     record Report(List<MemberReport> members) implements Message {
-        /** Maximum number of members in one report. Further members are omitted. */
+        /** Maximum number of members in one diagnostic report. Further members are omitted. */
         public static final int MAX_MEMBERS = 3_000;
 
         public Report {

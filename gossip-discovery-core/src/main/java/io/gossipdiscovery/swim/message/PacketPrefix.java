@@ -12,9 +12,8 @@ public final class PacketPrefix {
     private static final int BYTES = 16;
 
     /**
-     * Encryption omits the fixed-size start of a packet (its prefix), except for the message type.
-     * Decrypted bytes, which begin with that type, must be placed at this offset to leave room for
-     * {@link #restore} to rebuild the prefix.
+     * Offset at which to put decrypted bytes into a buffer. It leaves room in front for the header
+     * fields that encrypted packets omit.
      */
     public static final int CONTENT_AT = BYTES - 1;
 

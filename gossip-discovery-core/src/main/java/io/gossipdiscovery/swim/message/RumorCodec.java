@@ -24,9 +24,8 @@ public final class RumorCodec {
     private static final int MAX_PREFIX_BYTES = 4;
 
     /**
-     * One placeholder rumor of each kind, in the order of the kind codes, which start at 1. A rumor
-     * is decoded by calling {@code transfer} on the placeholder of its kind, whose field values are
-     * ignored.
+     * One dummy rumor of each kind, which serves as the decoder for that kind. Its position in this
+     * list, counted from 1, is the code that identifies the kind in a packet.
      */
     private static final List<Rumor> EXAMPLES =
             List.of(

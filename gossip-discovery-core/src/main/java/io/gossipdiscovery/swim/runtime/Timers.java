@@ -16,10 +16,7 @@ public final class Timers {
     /** A time before all others, for things that have not happened yet. */
     public static final long NEVER = Long.MIN_VALUE / 2;
 
-    /**
-     * A timer that fires late suggests that the machine is overloaded. The machine then counts as
-     * overloaded for a period of this many times the timer's delay.
-     */
+    /** If a timer fires late, the machine counts as overloaded for this many times the lateness. */
     private static final int BUSY_FACTOR = 10;
 
     private final TreeMap<Timer, Runnable> timers = new TreeMap<>();

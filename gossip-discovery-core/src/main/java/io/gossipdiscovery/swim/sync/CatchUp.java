@@ -36,8 +36,8 @@ final class CatchUp {
     private static final int MAX_ROUNDS = 80;
 
     /**
-     * After joining, this node repeatedly pings a seed to compare member lists. Once any peer
-     * reports the same list as this node's, at most this many more pings are sent.
+     * Number of further pings to a seed after this node's member list has matched a peer's. They
+     * find nodes that joined a moment later.
      */
     private static final int LAST_ROUNDS = 8;
 

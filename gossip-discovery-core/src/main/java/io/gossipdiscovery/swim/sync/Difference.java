@@ -40,12 +40,12 @@ record Difference(int bucket, List<MemberState> members, boolean isWholeBucket) 
     }
 
     /**
-     * Finds how many members at the start of the list the other node already knows, so that only
-     * the rest need to be sent. The list is in order of arrival, and a node usually lacks only the
-     * latest members.
+     * Finds how many of the members another node already knows, by hashing ever longer prefixes of
+     * the list until the hash equals the other node's.
      *
-     * @return the largest count of leading members whose combined hash is {@code otherHash}, or -1
-     *     if no count matches
+     * @param members a group of members, oldest first
+     * @param otherHash the other node's hash of the same group
+     * @return the length of the longest matching prefix, or -1 if none matches
      */
     private static int countKnown(List<MemberState> members, short otherHash, long salt) {
         int known = ViewDigest.hash(0, salt) == otherHash ? 0 : -1;

@@ -228,9 +228,8 @@ public final class PropagationTracker {
         }
 
         /**
-         * Returns the version of this node's metadata that a member must hold to count as up to
-         * date for this wait. It is capped at this node's latest version, which can decrease if an
-         * unsent change is undone or this node gets a new id.
+         * Returns the version of this node's metadata that the caller wants members to have. If
+         * that change was undone before it was sent, returns the current version.
          */
         private long neededVersion() {
             return Math.min(version, membership.localMember().latestVersion());

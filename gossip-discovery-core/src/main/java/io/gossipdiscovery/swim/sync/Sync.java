@@ -94,9 +94,8 @@ public final class Sync {
     }
 
     /**
-     * Handles the first packet from a process: adds it as a member and, unless a sync ran recently,
-     * exchanges member lists with it. Also starts {@link CatchUp} if this node is new or many nodes
-     * are starting.
+     * If the sender of a packet is unknown, adds it as a member. Unless a sync ran recently, also
+     * exchanges member lists with it.
      */
     public void addSender(Packet packet) {
         NodeId node = packet.sender();
@@ -127,9 +126,9 @@ public final class Sync {
     }
 
     /**
-     * Sends a change of this node's own metadata to the node that it last synced with, usually a
-     * seed. Does so only while this node has no peers or many nodes start, because gossip may not
-     * spread the change then.
+     * While this node or many others are joining, sends changes of this node's metadata directly to
+     * the node that it last synced with. That is usually the seed, from which new nodes fetch their
+     * data.
      */
     public void memberChanged(MemberChange change) {
         boolean isOwnMetadata =
@@ -261,7 +260,7 @@ public final class Sync {
         }
     }
 
-    /** Requests missing metadata from the sender of a packet that lists only its version. */
+    /** If a packet mentions metadata that this node lacks, asks the packet's sender for it. */
     public void fetchMetadata(Packet packet) {
         boolean isUdpOnly = exchange != null && exchange.isUdpOnly();
         metadataFetcher.fetch(packet, isUdpOnly);

@@ -93,9 +93,8 @@ final class SyncResponder {
     }
 
     /**
-     * Answers a sync request with the members on which the two nodes differ. Members that were
-     * hashed as one group (bucket) stay in one packet, because the receiver assumes that this node
-     * lacks any member missing from the group.
+     * Answers a sync request by sending the members on which the two nodes differ. Uses several
+     * packets if necessary, but never splits one {@link Difference} across packets.
      *
      * @return false if nothing was sent because the answer is too large for UDP and needs TCP
      */
@@ -130,6 +129,7 @@ final class SyncResponder {
                 parts.add(new Part(new BitSet(), new ArrayList<>()));
                 leftBytes = room;
             }
+            // The receiver assumes that this node lacks all members that a whole bucket omits.
             Part part = parts.get(parts.size() - 1);
             part.wholeBuckets.set(difference.bucket(), difference.isWholeBucket());
             part.rumors.addAll(rumors);
@@ -144,10 +144,10 @@ final class SyncResponder {
     }
 
     /**
-     * The contents of one packet of a sync reply.
+     * The contents of one packet of a sync reply. A sync compares members in groups, called
+     * buckets.
      *
-     * @param wholeBuckets the groups of members that this packet lists completely. Of other groups,
-     *     it lists only the members that the requester lacks
+     * @param wholeBuckets the buckets for which {@code rumors} describes every member
      */
     private record Part(BitSet wholeBuckets, List<byte[]> rumors) {}
 

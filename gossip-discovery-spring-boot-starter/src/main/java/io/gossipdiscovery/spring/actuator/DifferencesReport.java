@@ -75,7 +75,8 @@ public record DifferencesReport(
      * What a node knows about a member.
      *
      * @param state state of the member's first service instance
-     * @param revision version of the member's metadata, or null if unknown
+     * @param version version of its application
+     * @param revision counter that grows with each change of its metadata, or null if unknown
      */
     public record View(InstanceState state, @Nullable String version, @Nullable Long revision) {
         static View of(Member member) {

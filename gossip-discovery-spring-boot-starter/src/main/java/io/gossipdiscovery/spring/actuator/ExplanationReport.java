@@ -24,8 +24,7 @@ import java.util.Optional;
  * @param id address and process start time; null if the member is unknown
  * @param since when this node saw the member enter its current status
  * @param lastReply when the member last replied to a probe from this node
- * @param confirmations number of live members whose view of the cluster matched this node's after
- *     the last entry in {@code steps}
+ * @param confirmations number of peers that are known to agree with this node about the member
  * @param calls failed calls of this application to the member, or null if there were none
  * @param steps observations that led to the member's status, oldest first
  */

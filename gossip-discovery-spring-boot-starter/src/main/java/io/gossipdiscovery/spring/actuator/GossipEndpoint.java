@@ -53,8 +53,8 @@ public final class GossipEndpoint {
     /**
      * Returns the cluster as this node sees it, or null while the node is stopped.
      *
-     * @param version version from the previous response. If it is still current, the response omits
-     *     members, services, events and counters
+     * @param version the field {@code version} of the caller's previous response. If nothing has
+     *     changed since, the response omits members, services, events and counters
      * @param settings whether to compare the settings of all members. Takes up to 2 s if some do
      *     not answer
      */

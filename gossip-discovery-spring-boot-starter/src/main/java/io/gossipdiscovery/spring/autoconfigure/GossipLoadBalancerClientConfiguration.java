@@ -49,8 +49,7 @@ public final class GossipLoadBalancerClientConfiguration {
     }
 
     /**
-     * Installs a no-op cache, because a real cache would return stopped instances. {@code
-     * LoadBalancerDefaults} already disables caching, but without this bean the load balancer logs
+     * Provides a cache that stores nothing. Without any cache bean, Spring Cloud LoadBalancer logs
      * a warning for each service.
      */
     @Bean

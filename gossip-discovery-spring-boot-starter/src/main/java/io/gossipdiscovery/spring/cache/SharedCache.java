@@ -16,9 +16,8 @@ import java.util.function.Consumer;
  */
 final class SharedCache {
     /**
-     * Evictions are tracked to detect values that became stale while they were being computed. To
-     * bound memory, keys are hashed into this many groups, and only each group's last eviction is
-     * tracked.
+     * Number of slots in the table that records when keys were last evicted. Keys share slots by
+     * hash, which limits the memory needed.
      */
     private static final int GROUPS = 1024;
 

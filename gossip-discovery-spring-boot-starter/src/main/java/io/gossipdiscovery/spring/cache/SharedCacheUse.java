@@ -8,8 +8,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * View of a {@link SharedCache} for one call of a method such as a {@code @Cacheable} one. If the
- * key is evicted while the method runs, the result may be stale and is not kept in the cache.
+ * Wraps a {@link SharedCache} during one call of a {@code @Cacheable} or similar method. If the key
+ * is evicted while the method runs, its result may be stale and is not cached.
  */
 final class SharedCacheUse implements Cache {
     private final SharedCache cache;
@@ -66,8 +66,8 @@ final class SharedCacheUse implements Cache {
     }
 
     /**
-     * Stores a value. If no lookup came first, the application is changing the value rather than
-     * loading it after a cache miss, so other instances are told to evict their outdated copy.
+     * Stores a value. If the calling method did not read the cache first, as with
+     * {@code @CachePut}, the value has changed. Other instances are then told to evict their copy.
      */
     @Override
     public void put(Object key, @Nullable Object value) {

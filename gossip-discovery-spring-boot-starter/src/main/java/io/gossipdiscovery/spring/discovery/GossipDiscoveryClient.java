@@ -22,8 +22,8 @@ import java.util.stream.Stream;
  */
 public final class GossipDiscoveryClient implements DiscoveryClient {
     /**
-     * The cache of instances by service can keep entries for services that no longer exist. It is
-     * cleared once its size exceeds the number of known services by more than this.
+     * Approximate number of cached services that may no longer exist. Above it, the cache is
+     * cleared.
      */
     private static final int MAX_OUTDATED = 64;
 

@@ -39,11 +39,11 @@ public final class GossipEvents {
     private final EventThread thread = new EventThread("gossip-application-events");
 
     /**
-     * Creates the API through which this application exchanges events and requests with others.
+     * Creates the API through which this application exchanges events and questions with others.
      *
-     * @param listeners passes received events to this application's event listeners
+     * @param listeners Spring's publisher, which is given each received event
      * @param types types of events that this application publishes and receives
-     * @param handlers the beans that answer incoming requests
+     * @param handlers the beans that answer questions of other applications
      */
     public GossipEvents(
             GossipNode node,

@@ -134,8 +134,9 @@ public final class CallOutcomes implements LoadBalancerLifecycle<Object, Object,
     }
 
     /**
-     * Probes the node that hosts the instance, since a failed call may mean that the node is dead.
-     * If the connection was refused, also notifies that node, which logs a warning.
+     * Probes the node of an instance that could not be called, because that node may be dead. After
+     * a refused connection, also tells the node by UDP, in case it is alive but registered a wrong
+     * port.
      */
     private static void check(
             GossipDiscovery running, CatalogEntry entry, ConnectionFailure failure) {

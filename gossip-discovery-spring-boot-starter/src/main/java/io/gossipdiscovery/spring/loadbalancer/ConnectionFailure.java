@@ -81,8 +81,8 @@ enum ConnectionFailure {
     }
 
     /**
-     * Returns whether the exception concerns the called instance, judged by its URL if it has one.
-     * This excludes requests to other servers, such as an interceptor's token request.
+     * Returns false if the exception names the URL of a server other than the called instance. That
+     * happens if an interceptor fails to fetch a token, for example.
      */
     private static boolean isAbout(ServiceInstance called, Throwable exception) {
         String host = called.getHost().toLowerCase(Locale.ROOT);

@@ -65,9 +65,8 @@ public final class OutlierEjection {
     }
 
     /**
-     * Returns whether {@code time} is the period for which an instance is ejected (skipped by the
-     * load balancer) after its first failure. Used to keep later, longer ejections out of the event
-     * log.
+     * Returns whether an ejection of this length is an instance's first. Each repeated ejection
+     * lasts longer.
      */
     boolean isFirst(Duration time) {
         return time.toNanos() == firstNanos;

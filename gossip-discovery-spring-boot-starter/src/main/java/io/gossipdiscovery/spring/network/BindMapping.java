@@ -40,8 +40,7 @@ public final class BindMapping {
     }
 
     /**
-     * Returns the IP address set in {@code bind.address}. An {@link Address} needs a port, but the
-     * real one is determined separately, so the result has the placeholder port 1.
+     * Returns the IP address set in {@code bind.address}. The port of the result has no meaning.
      *
      * @throws InvalidGossipPropertyException if the setting is not an IP address
      */
@@ -136,9 +135,8 @@ public final class BindMapping {
     }
 
     /**
-     * Rejects settings with which this node could never join: it cannot use the IP version of any
-     * seed, or it advertises a loopback address while all seeds are on other machines. The check is
-     * skipped unless every seed is an IP address.
+     * Throws if this node cannot exchange packets with any seed. Examples are an IPv4 node with
+     * IPv6 seeds, or a node on loopback with seeds on other machines.
      *
      * @param literals the seeds that are given as IP addresses
      * @param seeds total number of seeds

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 
 /** Builds the configuration of the node from the application's settings, and checks them. */
 public final class ConfigMapping {
-    /** Prefix of a {@code dns:name} seed, whose addresses are contacted on this node's own port. */
+    /** Prefix of a seed without a port, {@code dns:name}. All nodes must then use the same port. */
     private static final String DNS = "dns:";
 
     private ConfigMapping() {}

@@ -25,7 +25,7 @@ final class SecurityMapping {
         explained(isFile ? "security.key-file" : "security.key", new KeySource(config)::read);
     }
 
-    /** Rethrows a validation error as a property error, using its message as the suggested fix. */
+    /** Runs {@code creation}. If it rejects a value, throws an error that names the property. */
     private static <T> T explained(String property, Supplier<T> creation) {
         try {
             return creation.get();

@@ -22,10 +22,9 @@ import java.util.concurrent.TimeUnit;
 /**
  * Keeps the web server open at shutdown until callers use other instances.
  *
- * <p>First announces all instances of this node as draining, and waits until every other node has
- * received that. Then waits {@link #LAST_CALLS} for callers that chose this instance just before.
- * If another instance of the same service is still {@code STARTING}, waits the full {@code
- * shutdown.drain} time instead. The total wait never exceeds that setting.
+ * <p>Announces this node's instances as draining and waits until all nodes know that. Then waits
+ * one more second for calls on their way, or longer if a replacement is still starting. The setting
+ * {@code shutdown.drain} limits the total time.
  */
 public final class Drain implements SmartLifecycle {
     private static final Duration LAST_CALLS = Duration.ofSeconds(1);
@@ -87,7 +86,12 @@ public final class Drain implements SmartLifecycle {
                         });
     }
 
-    /** Returns how much longer to delay shutdown so that callers can switch to other instances. */
+    /**
+     * Returns how long to keep the web server open after announcing the shutdown.
+     *
+     * @param start {@link System#nanoTime} of the announcement
+     * @param seen how many nodes have confirmed it
+     */
     private Duration rest(GossipDiscovery gossip, long start, Visibility seen) {
         if (seen.members() == 0 || limit.isZero()) {
             return Duration.ZERO;

@@ -133,8 +133,8 @@ public final class GossipServiceRegistry
     }
 
     /**
-     * Announces the instances that were registered before the node started. Discards those with
-     * status {@code DRAINING}, which are left over from an earlier stop.
+     * Announces the instances that were registered before the node started. If the application
+     * context is restarting, first drops the instances that its shutdown had marked as draining.
      */
     @Override
     public synchronized void start() {

@@ -249,8 +249,8 @@ public record GossipDiscoveryProperties(
      *     Default is 1.5 s (local), 2 s (lan) or 6 s (wan).
      * @param maximumFactor Factor by which 'suspicion.minimum' is multiplied while only one node
      *     suspects the member. Default is 3.
-     * @param confirmations Number of additional nodes that must suspect a member to shorten its
-     *     time to reply to 'suspicion.minimum'. Small clusters need fewer. Default is 3.
+     * @param confirmations Number of additional nodes that must suspect a member before the
+     *     shortest timeout, 'suspicion.minimum', applies. Small clusters need fewer. Default is 3.
      * @param frozenTimeout Time until a member that accepts connections but does not reply, such as
      *     a paused process, is declared dead. Callers avoid it meanwhile. Default is 30 s.
      * @param isolationTimeout How long a node stops declaring members dead when none of them
@@ -274,8 +274,8 @@ public record GossipDiscoveryProperties(
      * @param eagerDelay Time to wait before sending a new update, so that several updates can share
      *     a packet. Default is 15 ms.
      * @param interval Time between gossip rounds, in which a node sends updates. Default is 100 ms.
-     * @param extraCopies Number of times that a node sends each update in addition to ln(cluster
-     *     size). Counts double, except for suspicions and their refutations. Default is 3.
+     * @param extraCopies Safety margin against packet loss. A node sends most updates ln(cluster
+     *     size) + 2 × this value times. Default is 3.
      * @param packetBytes Maximum size of a UDP packet in bytes. Default is 1,400.
      * @param mode Whether nodes send updates ('push'), ask for them ('pull') or both ('push-pull').
      *     Default is push-pull.
@@ -294,8 +294,8 @@ public record GossipDiscoveryProperties(
     /**
      * How nodes compare their member lists to recover missed updates.
      *
-     * @param quiet Time without updates that a node waits before reconciling its member list with a
-     *     peer whose list differs. Default is 200 ms (local), 300 ms (lan) or 1 s (wan).
+     * @param quiet A node repairs differences only after no update has arrived for this long.
+     *     Default is 200 ms (local), 300 ms (lan) or 1 s (wan).
      * @param interval Minimum time between two member list comparisons started by the same node.
      *     Default is 500 ms (local), 1 s (lan) or 3 s (wan).
      * @param joinInterval Time between two attempts to join through the seeds while a node has no

@@ -37,9 +37,8 @@ public final class TestIsolation implements EnvironmentPostProcessor, Ordered {
     }
 
     /**
-     * Keeps a test from joining other clusters. If no cluster name is set, forces a random name,
-     * the loopback address and an empty seed list. If a name is set but seeds are not, the defaults
-     * become an empty seed list and a random port. A second call has no effect.
+     * Keeps a test from joining other clusters, by giving it a random cluster name and no seeds. A
+     * test that sets its own cluster name keeps its explicit settings.
      */
     public static void isolate(ConfigurableEnvironment environment) {
         MutablePropertySources sources = environment.getPropertySources();
