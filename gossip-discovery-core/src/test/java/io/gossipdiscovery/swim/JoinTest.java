@@ -10,12 +10,13 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.swim.message.Message;
 import io.gossipdiscovery.swim.message.Rumor;
+import io.gossipdiscovery.swim.message.WireFormat;
 
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
-/** A node registers its first instance while it joins the cluster. */
+/** A node joins the cluster, registers its first instance, and looks for missing nodes. */
 class JoinTest {
     private static final NodeId SEED = nodeId(2, 100);
     private static final int OTHERS = 30;
@@ -42,6 +43,32 @@ class JoinTest {
         node.receive(SEED, new Message.Ping(1, node.swim.viewHash()));
 
         assertThat(register()).hasSize(OTHERS + 1);
+    }
+
+    @Test
+    void seedsThatAreFoundLateAreAllPinged() {
+        TestNode joined = TestNode.withMembers(SEED);
+        joined.runWithReplies(5_000);
+        List<Address> late = List.of(nodeId(3, 1).address(), nodeId(4, 1).address());
+        joined.swim.setSeeds(joined.now, late);
+        assertThat(searched(joined, 10)).containsExactlyInAnyOrderElementsOf(late);
+    }
+
+    @Test
+    void theSearchResumesWhenAMemberDies() {
+        NodeId lost = nodeId(3, 100);
+        TestNode joined = TestNode.withMembers(SEED, lost);
+        assertThat(searched(joined, 60_000)).isEmpty();
+        joined.declareDead(lost, SEED);
+        assertThat(searched(joined, 2_500)).containsOnly(lost.address());
+    }
+
+    /** Lets time pass. Returns the addresses at which the node looks for missing nodes. */
+    private static List<Address> searched(TestNode node, long millis) {
+        return node.runWithReplies(millis).stream()
+                .filter(packet -> packet.targetGeneration() == WireFormat.ANY_GENERATION)
+                .map(TestNode.Sent::to)
+                .toList();
     }
 
     private void learnOfManyMembers() {

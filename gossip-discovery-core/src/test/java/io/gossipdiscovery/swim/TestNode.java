@@ -149,7 +149,7 @@ final class TestNode implements Outbox, SwimListener {
         now = end;
     }
 
-    /** Lets time pass and answers each UDP ping. Returns what the node sent. */
+    /** Lets time pass and answers each UDP ping to a known member. Returns what the node sent. */
     List<Sent> runWithReplies(long millis) {
         List<Sent> all = new ArrayList<>();
         for (long end = now + millis * MILLI; now < end; ) {
@@ -157,7 +157,8 @@ final class TestNode implements Outbox, SwimListener {
             run(1);
             for (Sent packet : List.copyOf(sent)) {
                 if (packet.message() instanceof Message.Ping ping
-                        && packet.transport() == TransportKind.UDP) {
+                        && packet.transport() == TransportKind.UDP
+                        && packet.targetGeneration() != WireFormat.ANY_GENERATION) {
                     NodeId target = new NodeId(packet.to(), packet.targetGeneration());
                     receive(target, new Message.Ack(ping.sequence(), swim.viewHash()));
                 }

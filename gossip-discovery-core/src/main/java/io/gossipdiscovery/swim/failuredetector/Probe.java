@@ -14,6 +14,7 @@ import io.gossipdiscovery.swim.runtime.Timers.Timer;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -87,13 +88,15 @@ final class Probe {
      * @param evidence how the probe failed, if there was no reply
      */
     ProbeReport report(@Nullable Packet reply, @Nullable FailureEvidence evidence, long nowNanos) {
+        List<NodeId> silent = new ArrayList<>();
+        silentHelpers.forEach(helper -> silent.add(helper.id()));
         return new ProbeReport(
                 target,
                 reply == null ? null : replyPath(reply),
                 evidence,
                 attempts,
                 List.copyOf(nacks),
-                silentHelpers.stream().map(MemberState::id).toList(),
+                silent,
                 tcp,
                 nowNanos - startNanos);
     }

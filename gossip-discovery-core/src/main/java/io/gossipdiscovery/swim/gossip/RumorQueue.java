@@ -62,6 +62,9 @@ final class RumorQueue {
      * @param included a member whose status the caller has already added to the packet, or null
      */
     void fill(PacketWriter packet, int copies, int lastingCopies, @Nullable Address included) {
+        if (isEmpty()) {
+            return;
+        }
         Entry includedEntry = included == null ? null : entries.get(new Key(included, true));
         List<Entry> sent = new ArrayList<>();
         int misfits = 0;

@@ -2,8 +2,10 @@ package io.gossipdiscovery.swim.sync;
 
 import io.gossipdiscovery.config.SyncConfig;
 import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.swim.gossip.PacketSender;
+import io.gossipdiscovery.swim.membership.MemberChange;
 import io.gossipdiscovery.swim.membership.MemberList;
 import io.gossipdiscovery.swim.membership.MemberState;
 import io.gossipdiscovery.swim.membership.Membership;
@@ -12,6 +14,7 @@ import io.gossipdiscovery.swim.runtime.SwimContext;
 import io.gossipdiscovery.swim.runtime.Timers.Timer;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -63,14 +66,20 @@ public final class Joiner {
 
     /** Replaces the seeds. If they have changed, starts a join attempt immediately. */
     public void setSeeds(List<Address> addresses) {
-        List<Address> others =
-                addresses.stream()
-                        .distinct()
-                        .filter(address -> !address.equals(members.self().address()))
-                        .toList();
+        List<Address> others = new ArrayList<>(new LinkedHashSet<>(addresses));
+        others.remove(members.self().address());
         if (!others.equals(seeds)) {
             seeds = others;
             startRoundIn(0);
+        }
+    }
+
+    /** Resumes the search for lost peers when a member dies, leaves or is forgotten. */
+    public void memberChanged(MemberChange change) {
+        Member after = change.after();
+        if (!round.isSet() && (after == null || !after.status().isLive())) {
+            rounds = Math.max(rounds, INITIAL_ROUNDS);
+            startRoundIn(context.random().nextLong(pauseNanos()));
         }
     }
 
@@ -89,32 +98,42 @@ public final class Joiner {
         }
         rounds++;
         boolean hasPeers = !members.live().isEmpty();
-        int stretch = 1 + members.clusterSize() / MEMBERS_PER_INTERVAL;
-        startRoundIn(
-                context.withJitter(
-                        hasPeers
-                                ? config.rejoinIntervalNanos() * stretch
-                                : config.joinIntervalNanos()));
+        List<Address> missingSeeds = new ArrayList<>(seeds);
+        missingSeeds.removeIf(this::isLive);
+        List<Address> formerMembers = formerMembers();
+        if (hasPeers && missingSeeds.isEmpty() && formerMembers.isEmpty()) {
+
+            return; // nobody is missing, so an idle node need not wake up
+        }
+        startRoundIn(context.withJitter(pauseNanos()));
         // The first rounds try many addresses, as many nodes may be starting at once.
         boolean isInitial = rounds <= INITIAL_ROUNDS;
         int count = isInitial ? MAX_ADDRESSES_PER_ROUND : 1;
         if (hasPeers) {
-            List<Address> missingSeeds = seeds.stream().filter(seed -> !isLive(seed)).toList();
+
             boolean useSeeds = isInitial || rounds % 2 == 0 && !missingSeeds.isEmpty();
-            ping(TransportKind.UDP, pick(useSeeds ? missingSeeds : formerMembers(), count));
+            ping(TransportKind.UDP, pick(useSeeds ? missingSeeds : formerMembers, count));
         } else {
             boolean isTcpRound = rounds % ROUNDS_PER_TCP_ROUND == 0;
             ping(
                     isTcpRound ? TransportKind.TCP : TransportKind.UDP,
                     pick(seeds, MAX_ADDRESSES_PER_ROUND));
-            List<Address> others =
-                    formerMembers().stream().filter(address -> !seeds.contains(address)).toList();
-            ping(TransportKind.UDP, pick(others, count));
+            formerMembers.removeAll(seeds);
+            ping(TransportKind.UDP, pick(formerMembers, count));
         }
     }
 
+    private long pauseNanos() {
+        int stretch = 1 + members.clusterSize() / MEMBERS_PER_INTERVAL;
+        return members.live().isEmpty()
+                ? config.joinIntervalNanos()
+                : config.rejoinIntervalNanos() * stretch;
+    }
+
     private void ping(TransportKind transport, List<Address> addresses) {
-        addresses.forEach(address -> sender.pingAddress(transport, address));
+        for (Address address : addresses) {
+            sender.pingAddress(transport, address);
+        }
     }
 
     /**
@@ -122,12 +141,13 @@ public final class Joiner {
      * members or, if there are none, to members that were removed from the member list.
      */
     private List<Address> formerMembers() {
-        List<Address> dead =
-                members.all().stream()
-                        .filter(member -> member.status() == MemberStatus.DEAD)
-                        .map(MemberState::address)
-                        .toList();
-        return dead.isEmpty() ? List.copyOf(members.formerAddresses()) : dead;
+        List<Address> dead = new ArrayList<>();
+        for (MemberState member : members.all()) {
+            if (member.status() == MemberStatus.DEAD) {
+                dead.add(member.address());
+            }
+        }
+        return dead.isEmpty() ? new ArrayList<>(members.formerAddresses()) : dead;
     }
 
     private boolean isLive(Address address) {
