@@ -151,6 +151,7 @@ public final class Node implements ProtocolDriver.Owner {
         driver.start();
         await(started);
         peerSearch.start(
+                eventLoop,
                 found -> {
                     List<Address> reachable = found.stream().filter(bind::reaches).toList();
                     driver.command(now -> swim.setSeeds(now, reachable));

@@ -4,6 +4,7 @@ import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.encryption.KeyWarnings;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.seeds.Seeds;
+import io.gossipdiscovery.transport.EventLoopThread;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,13 +53,13 @@ final class PeerSearch {
     }
 
     /** Starts resolving the seeds periodically. Passes the addresses to {@code found} each time. */
-    void start(Consumer<List<Address>> found) {
+    void start(EventLoopThread eventLoop, Consumer<List<Address>> found) {
         if (seeds.isLiteral()) {
             seeds.resolve(found); // IP addresses need no look-up, and so no thread
         } else {
             threads.seeds().execute(() -> lookUp(found));
         }
-        threads.background().schedule(this::warnIfAlone, WARN_SECONDS, TimeUnit.SECONDS);
+        eventLoop.schedule(this::warnIfAlone, WARN_SECONDS);
     }
 
     private void lookUp(Consumer<List<Address>> found) {
@@ -97,9 +98,12 @@ final class PeerSearch {
     }
 
     private void warnIfAlone() {
-        if (view.peers() > 0) {
-            return;
+        if (view.peers() == 0) {
+            threads.log(this::logAlone);
         }
+    }
+
+    private void logAlone() {
         List<String> tried = explain();
         if (view.self().address().isLoopback() && seeds.isLiteral() && seeds.isLoopback()) {
             log.info(

@@ -11,8 +11,10 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -45,8 +47,22 @@ public final class EventLoopThread implements Executor, AutoCloseable {
     EventLoopThread(SocketFactory sockets) {
         this.sockets = sockets;
         ThreadFactory factory = task -> thread = daemon(task);
-        loop = new SingleThreadIoEventLoop(null, factory, NioIoHandler.newFactory());
-        loop.addShutdownHook(() -> openSockets.forEach(LoopSocket::close));
+        loop =
+                new SingleThreadIoEventLoop(null, factory, NioIoHandler.newFactory()) {
+                    @Override
+                    protected void run() {
+                        try {
+                            super.run();
+                        } finally {
+                            openSockets.forEach(LoopSocket::close);
+                        }
+                    }
+
+                    @Override
+                    protected Queue<Runnable> newTaskQueue(int maxTasks) {
+                        return new ConcurrentLinkedQueue<>(); // Netty's own loads 30 more classes
+                    }
+                };
     }
 
     public static EventLoopThread open() {
@@ -84,6 +100,11 @@ public final class EventLoopThread implements Executor, AutoCloseable {
     @Override
     public void execute(Runnable task) {
         loop.execute(task);
+    }
+
+    /** Runs a task on the event loop after a delay, unless the event loop has ended by then. */
+    public void schedule(Runnable task, long seconds) {
+        loop.schedule(task, seconds, TimeUnit.SECONDS);
     }
 
     /** Closes all sockets and ends the thread. Waits for both, unless called on the event loop. */

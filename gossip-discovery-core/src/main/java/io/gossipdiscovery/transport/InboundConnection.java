@@ -43,7 +43,7 @@ final class InboundConnection extends LoopSocket<SocketChannel> {
     }
 
     @Override
-    void ready() throws IOException {
+    void onReady() throws IOException {
         switch (step) {
             case READ -> read();
             case ANSWER -> writeAnswer();
@@ -99,10 +99,13 @@ final class InboundConnection extends LoopSocket<SocketChannel> {
                 answer.add(TcpTransport.frame(TcpTransport.PREAMBLE, part));
             }
             writeAnswer();
-        } else if (transport.listener().packetReceived(TransportKind.TCP, from, packet)
-                && isLifeline) {
+            return;
+        }
+        boolean isAccepted = transport.listener().packetReceived(TransportKind.TCP, from, packet);
+        if (isAccepted && isLifeline) {
             step = Step.WATCH;
-            frame = ByteBuffer.allocate(0);
+            frame = ByteBuffer.allocate(0); // frees the memory
+
             cancelTimeout();
             TcpTransport.keepAlive(socket());
             waitFor(NioIoOps.READ);
@@ -134,7 +137,7 @@ final class InboundConnection extends LoopSocket<SocketChannel> {
     }
 
     @Override
-    void failed(Exception cause) {
+    void onFailure(Throwable cause) {
         boolean isPortCheck = frame.position() == 0 && !(cause instanceof SocketTimeoutException);
         reject(isPortCheck ? Rejection.EMPTY : Rejection.TRUNCATED);
     }

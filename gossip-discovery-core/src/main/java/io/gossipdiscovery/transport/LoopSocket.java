@@ -1,5 +1,6 @@
 package io.gossipdiscovery.transport;
 
+import io.gossipdiscovery.transport.Counters.Count;
 import io.netty.channel.IoEvent;
 import io.netty.channel.IoRegistration;
 import io.netty.channel.nio.NioIoHandle;
@@ -12,6 +13,7 @@ import org.slf4j.LoggerFactory;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.nio.channels.SelectableChannel;
+import java.nio.channels.UnsupportedAddressTypeException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Future;
@@ -19,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * A non-blocking JDK socket that Netty's event loop watches. A subclass says with {@link #waitFor}
- * what it needs next, and continues in {@link #ready}. Used on the event loop.
+ * what it needs next, and continues in {@link #onReady}. Used on the event loop.
  *
  * <p>Netty's channels and buffers are not used: a node sends so few packets that loading and
  * compiling them costs more than they save.
@@ -39,10 +41,10 @@ abstract class LoopSocket<S extends SelectableChannel> implements NioIoHandle {
     }
 
     /** Connects, accepts, reads or writes as much as is possible without blocking. */
-    abstract void ready() throws IOException;
+    abstract void onReady() throws IOException;
 
-    /** Called if {@link #ready} throws an exception, or if the timeout is reached. */
-    abstract void failed(Exception cause);
+    /** Called if {@link #onReady} throws an exception, or if the timeout is reached. */
+    abstract void onFailure(Throwable cause);
 
     /** Takes over a new socket. It is closed at the latest when the event loop ends. */
     final void use(S socket) throws IOException {
@@ -55,18 +57,19 @@ abstract class LoopSocket<S extends SelectableChannel> implements NioIoHandle {
         return Objects.requireNonNull(socket);
     }
 
-    /** Lets the event loop call {@link #ready} whenever the given operation is possible. */
+    /** Lets the event loop call {@link #onReady} whenever the given operation is possible. */
     final void waitFor(NioIoOps operation) {
         if (registration == null) {
+            // Does not block: on the event loop, Netty registers at once.
             registration = eventLoop.loop().register(this).syncUninterruptibly().getNow();
         }
         registration.submit(operation);
     }
 
-    /** Calls {@link #failed} after this time. Does nothing if a timeout is already running. */
+    /** Calls {@link #onFailure} after this time. Does nothing if a timeout is already running. */
     final void startTimeout(Duration time) {
         if (timeout == null) {
-            Runnable expire = () -> failed(new SocketTimeoutException());
+            Runnable expire = () -> onFailure(new SocketTimeoutException());
             timeout = eventLoop.loop().schedule(expire, time.toNanos(), TimeUnit.NANOSECONDS);
         }
     }
@@ -79,16 +82,22 @@ abstract class LoopSocket<S extends SelectableChannel> implements NioIoHandle {
     }
 
     /**
-     * Calls {@link #ready} now, unless the socket is closed. Passes exceptions to {@link #failed}.
+     * Calls {@link #onReady} now, unless the socket is closed. Passes exceptions to {@link
+     * #onFailure}.
      */
     final void proceed() {
         try {
             if (!isClosed) {
-                ready();
+                onReady();
             }
-        } catch (IOException | RuntimeException e) {
+        } catch (Throwable e) { // an Error would end the event loop
             log.debug("A socket failed", e);
-            failed(e);
+            if (!(e instanceof IOException || e instanceof UnsupportedAddressTypeException)) {
+                eventLoop.counters().add(Count.FAILURES, 1);
+            }
+            if (!isClosed) {
+                onFailure(e);
+            }
         }
     }
 
@@ -102,6 +111,7 @@ abstract class LoopSocket<S extends SelectableChannel> implements NioIoHandle {
         return socket();
     }
 
+    /** Closes the socket without calling {@link #onFailure}. May be called more than once. */
     @Override
     public void close() {
         isClosed = true;
@@ -109,9 +119,10 @@ abstract class LoopSocket<S extends SelectableChannel> implements NioIoHandle {
         if (registration != null) {
             registration.cancel();
         }
-        if (eventLoop.openSockets().remove(this)) {
+        if (socket != null) {
+            eventLoop.openSockets().remove(this);
             try {
-                socket().close();
+                socket.close();
             } catch (IOException e) {
                 log.debug("Cannot close a socket", e);
             }

@@ -85,7 +85,7 @@ final class OutboundConnections {
     }
 
     private enum Step {
-        OPEN,
+        START,
         CONNECT,
         WRITE,
         WATCH
@@ -95,7 +95,7 @@ final class OutboundConnections {
         private final Address to;
         private final ByteBuffer frame;
         private final boolean isLifeline;
-        private Step step = Step.OPEN;
+        private Step step = Step.START;
 
         Connection(Address to, ByteBuffer packet, boolean isLifeline) {
             super(OutboundConnections.this.eventLoop);
@@ -106,16 +106,16 @@ final class OutboundConnections {
         }
 
         @Override
-        void ready() throws IOException {
+        void onReady() throws IOException {
             switch (step) {
-                case OPEN -> open();
+                case START -> startConnect();
                 case CONNECT -> finishConnect();
                 case WRITE -> write();
                 case WATCH -> TcpTransport.checkIdle(socket());
             }
         }
 
-        private void open() throws IOException {
+        private void startConnect() throws IOException {
             use(eventLoop.newSocket());
             // Lets a node that restarts listen on the port that this socket happens to get.
             socket().setOption(StandardSocketOptions.SO_REUSEADDR, true);
@@ -163,7 +163,7 @@ final class OutboundConnections {
         }
 
         @Override
-        void failed(Exception cause) {
+        void onFailure(Throwable cause) {
             close();
             if (isLifeline) {
                 lifelines.remove(to);

@@ -167,8 +167,8 @@ public final class ProtocolDriver implements TransportListener {
     }
 
     /**
-     * Makes member changes visible to the application, then sends the queued replies. In this
-     * order, a peer gets an acknowledgement only after the application can see the peer's update.
+     * Shows member changes to the application, then sends the queued packets. So this node never
+     * confirms an update that its application cannot see yet.
      */
     private void endTurn() {
         isTurnOpen = false;
@@ -191,6 +191,9 @@ public final class ProtocolDriver implements TransportListener {
     }
 
     private void scheduleWakeUp() {
+        if (nextWakeUp != null && isLate()) {
+            return; // the late wake-up reads all waiting packets first
+        }
         long next = swim.nextDeadlineNanos();
         if (next == deadlineNanos && !hasFailed) {
             return;
@@ -212,9 +215,12 @@ public final class ProtocolDriver implements TransportListener {
         deadlineNanos = Timers.NO_DEADLINE;
     }
 
+    private boolean isLate() {
+        return System.nanoTime() - deadlineNanos >= LATE_NANOS;
+    }
+
     private void wakeUp() {
-        boolean isLate = System.nanoTime() - deadlineNanos >= LATE_NANOS;
-        if (isLate && emptyTurns < EMPTY_TURNS && readingTurns < MAX_READING_TURNS) {
+        if (isLate() && emptyTurns < EMPTY_TURNS && readingTurns < MAX_READING_TURNS) {
             emptyTurns++;
             readingTurns++;
             // A 1 ns delay lets the event loop read the sockets first; a delay of 0 would not.

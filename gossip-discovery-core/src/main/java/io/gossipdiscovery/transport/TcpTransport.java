@@ -94,7 +94,7 @@ final class TcpTransport extends LoopSocket<ServerSocketChannel> {
     }
 
     @Override
-    void ready() throws IOException {
+    void onReady() throws IOException {
         for (int i = 0; i < MAX_ACCEPTS; i++) {
             SocketChannel accepted = socket().accept();
             if (accepted == null) {
@@ -113,7 +113,7 @@ final class TcpTransport extends LoopSocket<ServerSocketChannel> {
     }
 
     @Override
-    void failed(Exception cause) {
+    void onFailure(Throwable cause) {
         waitFor(NioIoOps.NONE);
         eventLoop.loop().schedule(() -> waitFor(NioIoOps.ACCEPT), RETRY_SECONDS, TimeUnit.SECONDS);
     }

@@ -59,7 +59,7 @@ final class UdpSocket extends LoopSocket<DatagramChannel> {
     }
 
     @Override
-    void ready() throws IOException {
+    void onReady() throws IOException {
         if (isBlocked) {
             isBlocked = false;
             waitFor(NioIoOps.READ);
@@ -88,7 +88,7 @@ final class UdpSocket extends LoopSocket<DatagramChannel> {
     }
 
     @Override
-    void failed(Exception cause) {} // only one packet is lost, so the socket stays open
+    void onFailure(Throwable cause) {} // only one packet is lost, so the socket stays open
 
     /** Copies the packet, and sends it with the next {@link #flush}. */
     void send(Address to, ByteBuffer packet) {

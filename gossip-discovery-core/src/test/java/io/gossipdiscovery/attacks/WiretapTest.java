@@ -11,6 +11,7 @@ import io.gossipdiscovery.encryption.EncryptionKey;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.swim.message.Rejection;
 import io.gossipdiscovery.swim.message.TransportKind;
+import io.gossipdiscovery.transport.Await;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -108,8 +109,8 @@ class WiretapTest {
         for (int i = 0; i < 3; i++) {
             cluster.awaitProbes();
         }
+        Await.until("the attack is counted", () -> cluster.rejected(attack.counted()) > rejected);
         cluster.network.attack(List::of);
-        assertThat(cluster.rejected(attack.counted())).isGreaterThan(rejected);
         assertThat(cluster.changes.all()).isEmpty();
         assertThat(cluster.catalogs()).isEqualTo(catalogs);
     }

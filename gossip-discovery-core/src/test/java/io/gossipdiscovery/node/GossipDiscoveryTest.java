@@ -141,6 +141,7 @@ class GossipDiscoveryTest {
         Await.until("it hangs", () -> hung.getCount() == 0);
         CountDownLatch elsewhere = new CountDownLatch(2);
         one.watch(one::catalog, catalog -> elsewhere.countDown(), task -> new Thread(task).start());
+        Await.until("the first call", () -> elsewhere.getCount() < 2);
         GossipDiscovery two = nodes.at("127.0.0.2", one);
         two.register(instance("cart", "2"));
         awaitAllKnown(one, two);

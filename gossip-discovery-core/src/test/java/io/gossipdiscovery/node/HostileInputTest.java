@@ -98,7 +98,8 @@ class HostileInputTest {
     @ParameterizedTest
     @MethodSource("cases")
     void badInputIsCountedAndChangesNothing(Case bad) throws IOException {
-        GossipDiscovery node = start();
+        boolean mustTimeOut = bad.name().startsWith("silence");
+        GossipDiscovery node = start(Duration.ofMillis(mustTimeOut ? 300 : 30_000));
         node.register(instance("cart", "1"));
         awaitListed(node, "cart", "1");
         List<Member> members = node.members();
@@ -114,7 +115,7 @@ class HostileInputTest {
 
     @Test
     void aNodeWorksOnAfterAllBadInput() throws IOException {
-        GossipDiscovery node = start();
+        GossipDiscovery node = start(Duration.ofMillis(300));
         List<Case> all = cases().toList();
         for (Case bad : all) {
             bad.deed().doTo(node);
@@ -129,14 +130,13 @@ class HostileInputTest {
         awaitListed(node, "stock", "1");
     }
 
-    private GossipDiscovery start() {
+    private GossipDiscovery start(Duration frameTimeout) {
         GossipConfig config = GossipConfig.local().cluster(CLUSTER).bind("127.0.0.1", 0);
         return nodes.add(
                 GossipDiscovery.start(
                         config,
                         List::of,
-                        Network.sockets(
-                                TcpLimits.DEFAULT.withFrameTimeout(Duration.ofMillis(300)))));
+                        Network.sockets(TcpLimits.DEFAULT.withFrameTimeout(frameTimeout))));
     }
 
     private static SortedMap<String, Long> rejections(GossipDiscovery node) {

@@ -34,6 +34,7 @@ class NodeReaderTest {
         GossipDiscovery one = encrypted();
         GossipDiscovery two = encrypted();
         one.register(instance("cart", "1"));
+        Nodes.awaitListed(one, "cart", "1");
         assertThat(reader.members(one.self().address()).get(0).name()).isEqualTo("cart/1");
         assertThat(reader.members(two.self().address()))
                 .singleElement()

@@ -15,6 +15,7 @@ import io.gossipdiscovery.config.BindConfig;
 import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.config.SecurityConfig;
 import io.gossipdiscovery.config.SecurityMode;
+import io.gossipdiscovery.transport.Await;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -118,6 +119,9 @@ class StartTest {
     void eachStartHasAHigherGeneration() {
         GossipDiscovery one = nodes.at("127.0.0.1");
         one.close();
+        Await.until(
+                "the clock has advanced",
+                () -> System.currentTimeMillis() > one.self().started().toEpochMilli());
         GossipDiscovery two = nodes.at("127.0.0.1");
         assertThat(two.self().generation()).isGreaterThan(one.self().generation());
     }

@@ -7,12 +7,17 @@ import io.gossipdiscovery.swim.message.TransportKind;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -39,6 +44,23 @@ class OutboundConnectionsTest {
         Await.until("reported", () -> one.refused.equals(List.of(gone.address)));
         assertThat(one.delivered).isEmpty();
         assertThat(one.count("tcp.failed")).isEqualTo(1);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aConnectionThatTimesOutIsNotReportedAsRefused() throws IOException {
+        TcpLimits limits = new TcpLimits(Duration.ofMinutes(1), Duration.ofMillis(100), 8, 8, 8, 8);
+        RecordingEnd one = new RecordingEnd(opened(), "127.0.0.1", 0, limits);
+        // The kernel ignores connections that exceed the backlog.
+        try (ServerSocket full = new ServerSocket(0, 1, one.address.inet())) {
+            for (int i = 0; i < 8; i++) {
+                one.send(TransportKind.TCP, one.address.withPort(full.getLocalPort()), PACKET);
+            }
+            Await.until(
+                    "all have ended", () -> one.count("tcp.sent") + one.count("tcp.failed") == 8);
+        }
+        assertThat(one.count("tcp.failed")).isPositive();
+        assertThat(one.refused).isEmpty();
     }
 
     @Test
@@ -143,6 +165,8 @@ class OutboundConnectionsTest {
     private static boolean isClosed(Socket guest) {
         try {
             return guest.getInputStream().read() < 0;
+        } catch (SocketTimeoutException e) {
+            return false;
         } catch (IOException e) {
             return true;
         }

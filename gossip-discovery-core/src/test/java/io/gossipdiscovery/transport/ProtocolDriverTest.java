@@ -16,6 +16,8 @@ import io.gossipdiscovery.swim.runtime.SwimListener;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -109,21 +111,24 @@ class ProtocolDriverTest implements ProtocolDriver.Owner, SwimListener, Outbox {
         assertThat(ends[1] - ends[0]).as("ends until the last of them").isLessThanOrEqualTo(1);
     }
 
-    @Test
-    void afterAPauseAllWaitingPacketsComeBeforeTimers() throws IOException {
+    @ParameterizedTest
+    @ValueSource(ints = {20, 400})
+    void afterAPauseAllWaitingPacketsComeBeforeTimers(int lateMillis) throws IOException {
         driver.command(now -> swim.setSeeds(now, List.of(Address.parse("127.0.0.9:1"))));
         Await.until("a seed is asked", () -> events.contains("sent"));
         CountDownLatch pause = new CountDownLatch(1);
         AtomicLong alarm = new AtomicLong(Long.MAX_VALUE);
         driver.command(
                 now -> {
+                    // A new seed makes the timer that asks the seeds the next one.
+                    swim.setSeeds(now, List.of(Address.parse("127.0.0.9:2")));
                     alarm.set(swim.nextDeadlineNanos());
                     awaitOver(pause);
                 });
         Await.until("the event loop is blocked", () -> alarm.get() != Long.MAX_VALUE);
         events.clear();
         sendGarbage(200, 4);
-        long late = TimeUnit.MILLISECONDS.toNanos(20);
+        long late = TimeUnit.MILLISECONDS.toNanos(lateMillis);
         Await.until("a timer is late", () -> System.nanoTime() - alarm.get() > late);
         pause.countDown();
         Await.until("a seed is asked again", () -> events.contains("sent"));

@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** A transport that records everything that arrives. */
 final class RecordingEnd implements TransportListener {
@@ -27,6 +28,9 @@ final class RecordingEnd implements TransportListener {
 
     /** Number of packets in the answer to a read-only client. */
     volatile int viewPackets = 1;
+
+    /** Whether handling the next packet throws an error. */
+    final AtomicBoolean failsOnce = new AtomicBoolean();
 
     RecordingEnd(EventLoopThread eventLoop, String host, int port, TcpLimits limits)
             throws IOException {
@@ -50,6 +54,11 @@ final class RecordingEnd implements TransportListener {
                             }
                             transport.flush();
                         });
+    }
+
+    /** Waits until the event loop has handled all sockets that it last found ready. */
+    void awaitNextIteration() {
+        eventLoop.loop().submit(() -> {}).syncUninterruptibly();
     }
 
     long count(String name) {
@@ -76,6 +85,9 @@ final class RecordingEnd implements TransportListener {
 
     @Override
     public boolean packetReceived(TransportKind kind, Address from, ByteBuffer packet) {
+        if (failsOnce.getAndSet(false)) {
+            throw new OutOfMemoryError("a test");
+        }
         ByteBuffer copy = ByteBuffer.allocate(packet.remaining()).put(packet).flip();
         arrivals.add(new Arrival(kind, from, copy));
         return true;

@@ -3,6 +3,7 @@ package io.gossipdiscovery.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.swim.message.Rejection;
 import io.gossipdiscovery.swim.message.TransportKind;
 import io.gossipdiscovery.swim.message.WireFormat;
@@ -16,6 +17,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -106,15 +108,23 @@ class TransportTest {
 
     @Test
     void atALimitTheConnectionThatWasSilentLongestIsClosed() throws IOException {
-        RecordingEnd one = end("127.0.0.1", new Limit().inbound(3).inboundPerHost(2));
+        RecordingEnd one =
+                end(
+                        "127.0.0.1",
+                        new Limit()
+                                .inbound(3)
+                                .inboundPerHost(2)
+                                .frameTimeout(Duration.ofMinutes(1)));
         Socket first = guest(one, "127.0.0.2");
         Socket second = guest(one, "127.0.0.2");
         RecordingEnd other = end("127.0.0.5");
         other.send(TransportKind.TCP, one.address, new byte[] {7});
         Await.until("both earlier connections are accepted", () -> one.arrivals.size() == 1);
+        one.awaitNextIteration();
         first.getOutputStream().write('G');
         other.send(TransportKind.TCP, one.address, new byte[] {7});
         Await.until("a later packet arrives", () -> one.arrivals.size() == 2);
+        one.awaitNextIteration();
         guest(one, "127.0.0.2");
         assertThat(second.getInputStream().read()).as("closed").isEqualTo(-1);
         guest(one, "127.0.0.3");
@@ -153,6 +163,51 @@ class TransportTest {
                     two.send(TransportKind.TCP, one.address, new byte[] {7});
                     return !one.arrivals.isEmpty();
                 });
+    }
+
+    @Test
+    void anAnswerLargerThanTheSocketBuffersArrivesWhole() throws IOException {
+        RecordingEnd one = end("127.0.0.1", new Limit().frameTimeout(Duration.ofMinutes(1)));
+        one.viewPackets = 100;
+        ByteBuffer packet = ByteBuffer.wrap(random(WireFormat.MAX_TCP_BYTES));
+        Socket guest = guest(one, "127.0.0.2");
+        guest.getOutputStream()
+                .write(TcpTransport.frame(TcpTransport.READER_PREAMBLE, packet).array());
+        byte[] part = TcpTransport.frame(TcpTransport.PREAMBLE, packet).array();
+        for (int i = 0; i < 100; i++) {
+            assertThat(guest.getInputStream().readNBytes(part.length)).isEqualTo(part);
+        }
+        assertThat(isClosed(guest)).isTrue();
+    }
+
+    @Test
+    void anErrorLosesOnlyOnePacket() throws IOException {
+        RecordingEnd one = end("127.0.0.1");
+        for (TransportKind kind : TransportKind.values()) {
+            one.arrivals.clear();
+            one.failsOnce.set(true);
+            one.send(kind, one.address, new byte[] {1});
+            one.send(kind, one.address, new byte[] {2});
+            Await.until("the other packet arrives", () -> one.arrivals.size() == 1);
+        }
+        assertThat(one.count("failures")).isEqualTo(2);
+    }
+
+    @Test
+    void finishedConnectionsLeaveNoSocketOpen() throws IOException {
+        RecordingEnd one = end("127.0.0.1");
+        one.send(TransportKind.TCP, one.address, new byte[] {1});
+        one.send(TransportKind.TCP, Address.of("127.0.0.9", one.address.port()), new byte[] {1});
+        one.openLifeline(one.address, new byte[] {1});
+        guest(one, "127.0.0.2").close();
+        Await.until(
+                "all were used",
+                () ->
+                        one.arrivals.size() == 2
+                                && one.refused.size() == 1
+                                && one.rejections.size() == 1);
+        one.closeLifeline(one.address);
+        Await.until("only the ports are open", () -> one.eventLoop.openSockets().size() == 2);
     }
 
     @Test
@@ -241,6 +296,8 @@ class TransportTest {
     private static boolean isClosed(Socket guest) {
         try {
             return guest.getInputStream().read() < 0;
+        } catch (SocketTimeoutException e) {
+            return false;
         } catch (IOException e) {
             return true; // a reset, as some of our bytes were never read
         }
