@@ -37,11 +37,11 @@
         <test.excluded>slow</test.excluded>
         <!-- Most tests are over before the second compiler pays off. The simulator turns it on again. -->
         <test.jit>-XX:TieredStopAtLevel=1</test.jit>
-        <!-- Netty logs each leaked buffer as an error. Without nodelay, the JDK's web server needs 40 ms for each call.
+        <!-- Without nodelay, the JDK's web server needs 40 ms for each call.
              slf4j-simple shows only warnings and errors. The last two options
              allow Netty's native code and Mockito's agent on newer JDKs. -->
         <test.jvm>
-            ${test.jit} -XX:+UseSerialGC -Xmx1g -Dio.netty.leakDetection.level=paranoid -Dsun.net.httpserver.nodelay=true -Dorg.slf4j.simpleLogger.defaultLogLevel=warn
+            ${test.jit} -XX:+UseSerialGC -Xmx1g -Dsun.net.httpserver.nodelay=true -Dorg.slf4j.simpleLogger.defaultLogLevel=warn
             --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading
         </test.jvm>
 

@@ -21,10 +21,7 @@ public record Member(
         boolean isFlapping,
         boolean isAvoided) {
 
-    /**
-     * Creates a member whose status alone decides whether callers should prefer other members:
-     * {@code isAvoided} is true unless the status is ALIVE, and {@code isFlapping} is false.
-     */
+    /** Creates a member that is not flapping. Callers avoid it unless it is ALIVE. */
     public Member(
             NodeId id, MemberStatus status, long incarnation, Optional<NodeMetadata> metadata) {
         this(id, status, incarnation, metadata, false, status != MemberStatus.ALIVE);

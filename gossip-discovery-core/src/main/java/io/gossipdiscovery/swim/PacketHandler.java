@@ -64,8 +64,8 @@ final class PacketHandler {
     }
 
     /**
-     * Decodes a packet and checks its receiver. Returns null if no further handling is needed: the
-     * packet is invalid, was meant for an earlier process, or only asked for this node's id.
+     * Decodes a packet. Returns null if it is invalid or was meant for this node before a restart.
+     * If the packet only asks for this node's id, sends the id and also returns null.
      */
     @Nullable Packet read(TransportKind transport, Address from, ByteBuffer bytes) {
         Packet packet;

@@ -52,15 +52,14 @@ public final class ProtocolDriver implements TransportListener {
     private static final long LATE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     /**
-     * After a process pause, overdue timers wait until all queued packets are read. The sockets
-     * count as empty after this many event loop iterations without a packet.
+     * After a process pause, waiting packets are read before timers run. Reading ends after this
+     * many event loop iterations without a packet, because a TCP packet can take several.
      */
     private static final int EMPTY_TURNS = 3;
 
     /**
-     * When timers are overdue, waiting packets are read first, because they may contain replies
-     * that would otherwise time out. This is the maximum number of event loop iterations spent on
-     * that.
+     * Maximum number of event loop iterations for reading the packets that piled up during a
+     * process pause. After that, overdue timers run even if more packets wait.
      */
     private static final int MAX_READING_TURNS = 128;
 

@@ -24,8 +24,9 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Accepts TCP connections, each carrying one packet. Only read-only clients get a reply on the same
- * connection. Used on the event loop, except for {@link #bind} and {@link #close}.
+ * Accepts TCP connections, each carrying one packet. Members get replies over a new connection;
+ * only tools that query this node get them on the same one. Used on the event loop, except for
+ * {@link #bind} and {@link #close}.
  *
  * <p>Frame format: a 4-byte magic number (the preamble), a 4-byte length, then the packet.
  */

@@ -37,9 +37,8 @@ final class Prober {
     private static final int GROWTH_FACTOR = 8;
 
     /**
-     * A large cluster is busy with gossip after a member changes, so replies take longer. The probe
-     * timeout is then multiplied by the cluster size divided by this number, up to {@link
-     * #GROWTH_FACTOR}.
+     * In a large cluster, replies are slow while a change is being gossiped. During that time, a
+     * probe waits one normal timeout for each group of this many members.
      */
     private static final int MEMBERS_PER_TIMEOUT = 256;
 

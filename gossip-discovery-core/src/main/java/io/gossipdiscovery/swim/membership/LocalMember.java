@@ -30,8 +30,8 @@ public final class LocalMember {
     static final int CHANGE_BURST = 4;
 
     /**
-     * Maximum number of urgent metadata changes that are sent without a pause. A change is urgent
-     * if callers must stop using an instance.
+     * Number of urgent metadata changes that are sent at once. Further ones are delayed. A change
+     * is urgent if other applications must stop calling an instance.
      */
     static final int URGENT_CHANGE_BURST = 32;
 
@@ -166,8 +166,9 @@ public final class LocalMember {
     }
 
     /**
-     * Gives this node a new id if its generation is below the given one. Otherwise, peers would
-     * mistake this node for an outdated process at its address, and ignore it.
+     * Handles news of another process at this node's address. If that process has a higher
+     * generation (start time), peers would ignore this node as outdated. So this node takes an even
+     * higher one.
      */
     public void takeGenerationAbove(long generation) {
         if (generation > self.id.generation()) {

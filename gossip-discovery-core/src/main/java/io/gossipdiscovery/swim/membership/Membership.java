@@ -208,8 +208,8 @@ public final class Membership {
     }
 
     /**
-     * Declares a suspect dead if two nodes reported refused connections. In a two-node cluster, one
-     * report is enough. Returns whether the suspect was declared dead.
+     * Declares a suspect dead if it refused the TCP connections of two nodes (one in a cluster of
+     * two), which shows that its process has ended. Returns whether it was declared dead.
      */
     public boolean declareDeadIfProven(MemberState suspect, Suspicion suspicion) {
         List<NodeId> reporters = suspicion.refusedReporters();

@@ -13,7 +13,9 @@ final class MetadataLimit {
     /** Metadata that needs at most this many heap bytes is exempt from the memory limit. */
     static final int SMALL_BYTES = 4 * 1024;
 
-    /** Maximum total memory for metadata above {@link #SMALL_BYTES}. More is not stored. */
+    /**
+     * Maximum memory for all large metadata together. At the limit, new large metadata is ignored.
+     */
     static final long MAX_BYTES = 64L << 20;
 
     /**

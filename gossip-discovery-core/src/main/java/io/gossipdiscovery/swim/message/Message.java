@@ -244,7 +244,7 @@ public sealed interface Message {
         }
     }
 
-    /** Answers a {@link ReportRequest}. Empty if the member is not known. */
+    /** Answers a {@link ReportRequest} with the status and traffic of the requested members. */
     record Report(List<MemberReport> members) implements Message {
         /** Maximum number of members in one diagnostic report. Further members are omitted. */
         public static final int MAX_MEMBERS = 3_000;

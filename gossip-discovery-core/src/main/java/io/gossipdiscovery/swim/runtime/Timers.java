@@ -67,8 +67,8 @@ public final class Timers {
     }
 
     /**
-     * Returns how much longer this machine is considered overloaded after a timer fired late.
-     * Gossip delays and probe timeouts last at least this long, to avoid false suspicions.
+     * Returns the remaining time for which this machine counts as overloaded because a timer fired
+     * late. The protocol lets this time pass before it gossips or gives up on a probe.
      */
     public long busyNanos() {
         return Math.max(0, busyUntilNanos - nowNanos);

@@ -45,7 +45,7 @@ final class CatchUp {
      * While many nodes are joining, this node postpones syncing until the seed's member list stops
      * changing. After this many postponements in a row, it syncs anyway.
      */
-    private static final int MAX_CHANGES = 5;
+    private static final int MAX_POSTPONEMENTS = 5;
 
     /**
      * After joining, this node pings a seed repeatedly to compare their member lists. Each
@@ -67,7 +67,7 @@ final class CatchUp {
     private @Nullable NodeId asked;
 
     private long lastHash;
-    private int changes;
+    private int postponements;
 
     CatchUp(SwimContext context, MemberList members, PacketSender sender, Joiner joiner) {
         this.context = context;
@@ -107,8 +107,11 @@ final class CatchUp {
         }
         asked = null;
         boolean mustWait =
-                !areEqual && members.isGrowing() && viewHash != lastHash && changes < MAX_CHANGES;
-        changes = mustWait ? changes + 1 : 0;
+                !areEqual
+                        && members.isGrowing()
+                        && viewHash != lastHash
+                        && postponements < MAX_POSTPONEMENTS;
+        postponements = mustWait ? postponements + 1 : 0;
         lastHash = viewHash;
         return !areEqual && !mustWait;
     }

@@ -112,8 +112,8 @@ public final class PropagationTracker {
     }
 
     /**
-     * Records which version of this node's metadata a member has. If both nodes have the same
-     * member list hash, the member is assumed to have the latest version.
+     * Records which version of this node's metadata a member has. The member list hash covers all
+     * versions, so an equal hash proves that the member has the latest one.
      */
     public void heldVersionReceived(NodeId member, long version, long viewHash) {
         boolean isEqualView = viewHash == members.viewHash();

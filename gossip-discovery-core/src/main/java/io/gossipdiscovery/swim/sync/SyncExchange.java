@@ -25,9 +25,12 @@ import java.util.Set;
  * back those the peer lacks. Ignores replies that do not echo the request's random salt.
  */
 final class SyncExchange {
-    /** Transports for a sync request and its reply. Each retry uses the next option. */
+    /**
+     * Whether a sync uses UDP, TCP or both. If a sync gets no reply, the next one tries the next
+     * value.
+     */
     enum Path {
-        /** The request is sent over UDP. The reply also uses UDP, or TCP if it is large. */
+        /** The usual choice: UDP for the request and small replies, TCP for large replies. */
         ANY,
         /** Both the sync request and its reply are sent by UDP, because TCP may be blocked. */
         UDP_ONLY,

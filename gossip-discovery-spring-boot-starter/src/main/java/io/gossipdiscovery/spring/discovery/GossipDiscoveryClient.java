@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  */
 public final class GossipDiscoveryClient implements DiscoveryClient {
     /**
-     * Approximate number of cached services that may no longer exist. Above it, the cache is
+     * Limits stale cache entries: with more than this many for vanished services, the cache is
      * cleared.
      */
     private static final int MAX_OUTDATED = 64;
