@@ -6,7 +6,7 @@ import io.gossipdiscovery.bench.libraries.node.Node;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -32,7 +32,7 @@ final class Cluster implements AutoCloseable {
 
     private final Library library;
     private final int seed = nextPort;
-    private final Set<Integer> members = new TreeSet<>();
+    private final SortedSet<Integer> members = new TreeSet<>();
 
     /** The members in this process. */
     private final Map<Integer, CompletableFuture<Node>> nodes = new TreeMap<>();
@@ -50,9 +50,9 @@ final class Cluster implements AutoCloseable {
         return members.size();
     }
 
-    /** Returns the port of the node that started last. */
+    /** Returns the port of the newest member. */
     int lastPort() {
-        return nextPort - 1;
+        return members.last();
     }
 
     Node node(int port) {
