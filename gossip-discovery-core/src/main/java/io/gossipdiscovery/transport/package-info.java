@@ -1,4 +1,4 @@
-/** UDP and TCP on Netty, and the event loop that drives the protocol. */
+/** JDK sockets for UDP and TCP on Netty's event loop, which also drives the protocol. */
 @NullMarked
 package io.gossipdiscovery.transport;
 
