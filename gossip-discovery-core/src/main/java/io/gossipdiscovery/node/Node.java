@@ -366,6 +366,7 @@ public final class Node implements ProtocolDriver.Owner {
     private final class Completions implements SwimListener {
         @Override
         public void leaveCompleted() {
+            // Flush in a later task, because a flush may call the protocol, which is running now.
             driver.command(
                     now -> {
                         transport.flush();

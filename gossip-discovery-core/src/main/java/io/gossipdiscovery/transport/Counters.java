@@ -54,7 +54,7 @@ public final class Counters implements SwimListener {
         GOSSIP_THROTTLED,
         LIFELINES_OPENED,
         LIFELINES_BROKEN,
-        /** Exceptions thrown by the protocol or its listeners. Should be 0. */
+        /** Unexpected exceptions in the protocol, its listeners or the transport. Should be 0. */
         FAILURES
     }
 

@@ -78,7 +78,7 @@ public final class Joiner {
     public void memberChanged(MemberChange change) {
         Member after = change.after();
         if (!round.isSet() && (after == null || !after.status().isLive())) {
-            rounds = Math.max(rounds, INITIAL_ROUNDS);
+            rounds = Math.max(rounds, INITIAL_ROUNDS); // skips the rounds with many pings
             startRoundIn(context.random().nextLong(pauseNanos()));
         }
     }
@@ -102,7 +102,6 @@ public final class Joiner {
         missingSeeds.removeIf(this::isLive);
         List<Address> formerMembers = formerMembers();
         if (hasPeers && missingSeeds.isEmpty() && formerMembers.isEmpty()) {
-
             return; // nobody is missing, so an idle node need not wake up
         }
         startRoundIn(context.withJitter(pauseNanos()));
@@ -110,7 +109,6 @@ public final class Joiner {
         boolean isInitial = rounds <= INITIAL_ROUNDS;
         int count = isInitial ? MAX_ADDRESSES_PER_ROUND : 1;
         if (hasPeers) {
-
             boolean useSeeds = isInitial || rounds % 2 == 0 && !missingSeeds.isEmpty();
             ping(TransportKind.UDP, pick(useSeeds ? missingSeeds : formerMembers, count));
         } else {

@@ -294,7 +294,7 @@ public record GossipDiscoveryProperties(
     /**
      * How nodes compare their member lists to recover missed updates.
      *
-     * @param quiet A node repairs differences only after no update has arrived for this long.
+     * @param quiet A node normally repairs differences once no update has arrived for this long.
      *     Default is 200 ms (local), 300 ms (lan) or 1 s (wan).
      * @param interval Minimum time between two member list comparisons started by the same node.
      *     Default is 500 ms (local), 1 s (lan) or 3 s (wan).
