@@ -2,6 +2,7 @@ package io.gossipdiscovery.bench;
 
 import io.gossipdiscovery.bench.calls.Discovery;
 import io.gossipdiscovery.bench.calls.FailedCalls;
+import io.gossipdiscovery.bench.calls.Launch;
 import io.gossipdiscovery.bench.calls.RollingRestart;
 import io.gossipdiscovery.bench.calls.StarterCost;
 import io.gossipdiscovery.bench.cluster.ClusterStart;
@@ -66,7 +67,9 @@ public final class Benchmarks {
         for (Discovery discovery : Discovery.values()) {
             all.put("compare-" + discovery.name().toLowerCase(Locale.ROOT), comparison(discovery));
         }
-        all.put("cost", List.of(new StarterCost()));
+        all.put("cost", List.of(new StarterCost(Launch.ONE_JAR)));
+        all.put("cost-extracted", List.of(new StarterCost(Launch.EXTRACTED)));
+        all.put("cost-cds", List.of(new StarterCost(Launch.CDS)));
         all.put("micro", List.of(new MicroBenchmarks()));
         return all;
     }

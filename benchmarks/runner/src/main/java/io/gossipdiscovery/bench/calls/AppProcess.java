@@ -14,8 +14,13 @@ record AppProcess(ChildProcess process, AppReport report) implements AutoCloseab
 
     /** Starts a jar with some Spring properties. Does not wait until it is ready. */
     static AppProcess start(String jar, List<String> properties) {
-        List<String> command = new ArrayList<>();
-        command.addAll(List.of(ChildProcess.java(), "-Xmx256m", "-jar", jar(jar).toString()));
+        return start(jar, List.of("-jar", jar(jar).toString()), properties);
+    }
+
+    /** Starts the application that {@code jvmArguments} select. The name marks its output. */
+    static AppProcess start(String name, List<String> jvmArguments, List<String> properties) {
+        List<String> command = new ArrayList<>(List.of(ChildProcess.java(), "-Xmx256m"));
+        command.addAll(jvmArguments);
         command.addAll(List.of("--server.port=0", "--logging.level.root=error"));
         command.add("--spring.main.banner-mode=off");
         properties.forEach(property -> command.add("--" + property));
@@ -25,7 +30,7 @@ record AppProcess(ChildProcess process, AppReport report) implements AutoCloseab
                         command,
                         line -> {
                             if (!report.add(line)) {
-                                System.err.println(jar + ": " + line);
+                                System.err.println(name + ": " + line);
                             }
                         });
         return new AppProcess(process, report);

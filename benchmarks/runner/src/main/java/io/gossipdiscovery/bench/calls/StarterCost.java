@@ -17,7 +17,7 @@ import java.util.UUID;
 import java.util.function.ToDoubleFunction;
 
 /** Compares an application that has the starter with applications that do not. */
-public record StarterCost() implements Benchmark {
+public record StarterCost(Launch launch) implements Benchmark {
     private static final Duration SETTLE_TIME = Duration.ofSeconds(1);
 
     /** The result of one start. */
@@ -28,10 +28,17 @@ public record StarterCost() implements Benchmark {
 
     @Override
     public List<Row> run() throws Exception {
+        List<String> gossip = launch.prepare("gossip", properties());
+        List<String> actuator = launch.prepare("actuator", properties());
+        List<String> plain = launch.prepare("plain", properties());
         // The jars take turns, because the speed of a shared machine changes from minute to minute.
         List<Round> rounds = new ArrayList<>();
         for (int i = 0; i < Benchmark.repeats(15); i++) {
-            rounds.add(new Round(measure("gossip"), measure("actuator"), measure("plain")));
+            rounds.add(
+                    new Round(
+                            measure("gossip", gossip),
+                            measure("actuator", actuator),
+                            measure("plain", plain)));
         }
         return List.of(
                 row("MB jar", rounds, Cost::megabytes),
@@ -39,9 +46,9 @@ public record StarterCost() implements Benchmark {
                 row("MB heap after garbage collection", rounds, Cost::heapMegabytes));
     }
 
-    private static Row row(String what, List<Round> rounds, ToDoubleFunction<Cost> value) {
+    private Row row(String what, List<Round> rounds, ToDoubleFunction<Cost> value) {
         return Row.of(
-                what,
+                launch + ": " + what,
                 "%s; the starter adds %s, together with Actuator %s",
                 median(rounds, it -> value.applyAsDouble(it.gossip)),
                 median(
@@ -52,12 +59,15 @@ public record StarterCost() implements Benchmark {
                         it -> value.applyAsDouble(it.gossip) - value.applyAsDouble(it.plain)));
     }
 
-    private static Cost measure(String jar) throws IOException, InterruptedException {
-        List<String> properties =
-                List.of(
-                        "spring.application.name=provider",
-                        "gossip.discovery.cluster=bench-" + UUID.randomUUID());
-        try (AppProcess app = AppProcess.start(jar, properties)) {
+    private static List<String> properties() {
+        return List.of(
+                "spring.application.name=provider",
+                "gossip.discovery.cluster=bench-" + UUID.randomUUID());
+    }
+
+    private static Cost measure(String jar, List<String> jvmArguments)
+            throws IOException, InterruptedException {
+        try (AppProcess app = AppProcess.start(jar, jvmArguments, properties())) {
             get("http://127.0.0.1:" + app.port() + "/port");
             double cpuSeconds = app.process().cpuTime().toMillis() / 1e3;
             RealCluster.pause(SETTLE_TIME);

@@ -1,0 +1,65 @@
+package io.gossipdiscovery.bench.calls;
+
+import io.gossipdiscovery.network.ChildProcess;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** A way to start a Spring Boot application. See "Start faster" in the deployment guide. */
+public enum Launch {
+    /** Runs the executable jar that the build makes. */
+    ONE_JAR,
+    /** Runs the application from Spring Boot's extracted layout. */
+    EXTRACTED,
+    /** Runs the extracted layout with an archive for class data sharing. */
+    CDS;
+
+    /**
+     * Creates the files that this launch needs, and returns the JVM arguments that use them.
+     *
+     * @param properties Spring properties for the training run that creates the archive
+     */
+    List<String> prepare(String name, List<String> properties)
+            throws IOException, InterruptedException {
+        Path jar = this == ONE_JAR ? AppProcess.jar(name) : extract(name);
+        if (this != CDS) {
+            return List.of("-jar", jar.toString());
+        }
+        Path archive = jar.resolveSibling("app.jsa");
+        Files.deleteIfExists(archive);
+        List<String> training =
+                List.of(
+                        "-XX:ArchiveClassesAtExit=" + archive,
+                        "-Xlog:cds=error",
+                        "-jar",
+                        jar.toString());
+        try (AppProcess app = AppProcess.start(name, training, properties)) {
+            app.port();
+            app.process().terminate();
+            app.process().awaitEnd();
+        }
+        // Without -Xshare:on, the JVM silently ignores an archive that it cannot use.
+        return List.of("-Xshare:on", "-XX:SharedArchiveFile=" + archive, "-jar", jar.toString());
+    }
+
+    private static Path extract(String name) throws IOException, InterruptedException {
+        Path jar = AppProcess.jar(name);
+        Path directory = jar.resolveSibling(name + "-extracted");
+        ProcessBuilder extract =
+                new ProcessBuilder(
+                        ChildProcess.java(),
+                        "-Djarmode=tools",
+                        "-jar",
+                        jar.toString(),
+                        "extract",
+                        "--force",
+                        "--destination",
+                        directory.toString());
+        if (extract.inheritIO().start().waitFor() != 0) {
+            throw new IOException("Cannot extract " + jar);
+        }
+        return directory.resolve(jar.getFileName());
+    }
+}
