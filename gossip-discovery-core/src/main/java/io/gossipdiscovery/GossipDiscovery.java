@@ -114,7 +114,7 @@ public final class GossipDiscovery implements AutoCloseable {
      * overlap, and a slow watcher skips snapshots. If the watcher throws, the exception is logged.
      *
      * @param snapshot what to watch: {@code node::catalog} or {@code node::members}
-     * @param executor runs the watcher; must have a thread of its own
+     * @param executor runs the watcher; must not run tasks on the calling thread
      */
     public <T> Subscription watch(
             Supplier<T> snapshot, Consumer<? super T> watcher, Executor executor) {

@@ -30,7 +30,7 @@ public final class Watchers {
     /**
      * Adds a watcher and passes it the current snapshot. Does nothing after {@link #close}.
      *
-     * @param latest returns the current snapshot; called on the threads of the watcher
+     * @param latest returns the current snapshot; must be thread-safe
      */
     public <T> Subscription add(
             Supplier<T> latest, Consumer<? super T> watcher, Executor executor) {

@@ -7,7 +7,8 @@ import java.util.List;
  *
  * @param mode whether a node without a key may use non-loopback addresses
  * @param keys keys of the cluster, each as 32 random bytes in base64. The node encrypts with the
- *     first one and accepts all. The word {@code plain} stands for packets that are not encrypted
+ *     first one and accepts all. If the list contains the word {@code plain}, the node also accepts
+ *     unencrypted packets
  * @param keyFile file with one key per line, instead of {@code keys}. The node reads it again when
  *     it changes. Empty for none
  */

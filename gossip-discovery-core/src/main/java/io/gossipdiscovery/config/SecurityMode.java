@@ -1,6 +1,6 @@
 package io.gossipdiscovery.config;
 
-/** Whether a node without a key may use addresses that other machines can reach. */
+/** Whether a node needs an encryption key to listen on an address other than loopback. */
 public enum SecurityMode {
     /** Without a key, the node starts only on loopback addresses. */
     AUTO,

@@ -9,7 +9,7 @@ import java.time.Duration;
  *     gossip round trip to the suspect and an ordinary JVM pause. Default 2 s
  * @param maximumFactor timeout without confirmations, as a multiple of the minimum. Default 3
  * @param confirmations number of nodes, besides the first, that must report the suspicion before
- *     the minimum applies. Small clusters need fewer. Default 3
+ *     the minimum applies. Lowered automatically in small clusters. Default 3
  * @param frozenTimeout timeout for a suspect that accepts connections but does not reply. It is
  *     longer because such a process may only be paused. Default 30 s
  * @param isolationTimeout how long a node that gets no replies assumes that its own network has

@@ -40,10 +40,7 @@ public record KeyRing(List<EncryptionKey> keys) {
         return keys.get(0);
     }
 
-    /**
-     * Returns the key at the end of the configured key list. Encrypted packets carry its id, so
-     * that during a key rotation a node can tell which peers do not have the updated list yet.
-     */
+    /** Returns the last key of the list, which is where operators add a new key. */
     EncryptionKey last() {
         return keys.get(keys.size() - 1);
     }

@@ -24,8 +24,8 @@ import javax.crypto.spec.GCMParameterSpec;
  * "GS" | key id (1 byte) | id of last key (1) | session (8) | counter (4) | ciphertext | tag (12)
  * </pre>
  *
- * <p>The last key is the one at the end of the sender's key list. It shows how far a key rotation
- * is.
+ * <p>The last key is the one at the end of the sender's key list. New keys are added there, so
+ * during a key rotation it shows whether the sender has the new key.
  *
  * <p>The nonce is a random session id plus a packet counter. UDP and TCP use separate sessions, so
  * that a slow TCP packet is not mistaken for a replay after many newer UDP packets.
@@ -90,8 +90,8 @@ public final class PacketCipher {
     }
 
     /**
-     * Returns whether a peer has this node's newest key. A new key is added at the end of the key
-     * list, and each packet names the key at the end of its sender's list. Thread-safe.
+     * Returns whether a peer's list of encryption keys ends with the same key as this node's list.
+     * During a key rotation, this shows whether the peer has the new key. Thread-safe.
      */
     public boolean hasLastKey(Address node) {
         return lastKeys.getOrDefault(node, -1) == keys.last().mark();

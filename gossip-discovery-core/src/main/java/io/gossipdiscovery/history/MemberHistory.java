@@ -43,8 +43,8 @@ final class MemberHistory {
     @Nullable Member latest;
 
     /**
-     * The last known state of the member in which it had services, if there was one. Events use it
-     * to show a service name even after the member has deregistered.
+     * The member as it was when it last had services. Lets log entries show a service name even
+     * after the member has deregistered.
      */
     @Nullable Member named;
 
@@ -139,7 +139,8 @@ final class MemberHistory {
     }
 
     /**
-     * Works out since when the member and each of its instances have had their current status.
+     * Returns the member's status record after a change. The record says when the member, and each
+     * of its service instances, last changed status.
      *
      * @param before previous state of the member, or null if it is new or has restarted
      */
@@ -160,7 +161,11 @@ final class MemberHistory {
                 : new Status(since, null, 0, null, instances);
     }
 
-    /** Returns when each instance entered its current status. Omits unknown times. */
+    /**
+     * Returns when each service instance of a changed member entered its current status.
+     *
+     * @param now time of the change, or null if it happened before this node joined
+     */
     private Map<Instance.Key, Instant> instances(
             @Nullable Member before, Member after, @Nullable Instant now) {
         if (after.metadata().isEmpty() || now == null) {
@@ -263,8 +268,8 @@ final class MemberHistory {
     }
 
     /**
-     * Adds an event to the event log. Skips the apparent joins that this node sees when it rebuilds
-     * its member list after a long pause, and most events about this node itself.
+     * Adds an event to the event log, unless this node is rebuilding its member list after a long
+     * pause. Events about this node itself are added only if the status of its service changed.
      */
     private void addEvent(ClusterEvent event) {
         boolean isOwn = named != null && named.id().address().equals(history.self.address());

@@ -9,12 +9,13 @@ import java.time.Instant;
  * Something that happened in the cluster, as one node saw it. Immutable.
  *
  * @param at when the event happened; for an event with a duration, when it ended
- * @param member snapshot of the affected member with only its first instance; null if the event is
- *     about this node
+ * @param member the affected member, reduced to its main service to save memory; null if the event
+ *     is about this node
  * @param evidence why the member was suspect or dead; null for other events
  * @param duration length of the outage, pause or other condition that just ended; otherwise null
- * @param detail the previous application version (RESTARTED), the reporters and reason (DIED), the
- *     reason (EJECTED) or the event name (PUBLISHED); otherwise null
+ * @param detail depends on {@code kind}: the previous application version (RESTARTED), the
+ *     reporters and reason (DIED), the reason (EJECTED) or the event name (PUBLISHED); otherwise
+ *     null
  */
 public record ClusterEvent(
         Instant at,
@@ -44,7 +45,7 @@ public record ClusterEvent(
         RETURNED,
         /** The member failed and recovered too often, so callers avoid it. */
         FLAPPING,
-        /** The member's first instance became DOWN or OUT_OF_SERVICE, or returned to UP. */
+        /** The member's main service became DOWN or OUT_OF_SERVICE, or returned to UP. */
         STATUS,
         /** This application stopped calling an instance, because a call failed. */
         EJECTED,

@@ -66,7 +66,7 @@ public record Explanation(
     public enum Kind {
         /** The member was already suspect, dead or had left when this node first learned of it. */
         FOUND,
-        /** The member replied to a probe, after it was suspected or had not replied. */
+        /** The member answered a probe again, after a failed probe or a suspicion. */
         REPLY,
         /** The member did not reply to a probe. */
         NO_REPLY,
@@ -88,8 +88,9 @@ public record Explanation(
      * @param text the event in one line
      * @param localHealth the health of this node at that time; 0 is healthy
      * @param earlier whether the entry dates from before the member's latest restart
-     * @param probe the probe of a {@code REPLY} or {@code NO_REPLY}, otherwise null
-     * @param report what {@code SUSPECTED} or {@code DECLARED_DEAD} is based on, otherwise null
+     * @param probe result of the probe if {@code kind} is REPLY or NO_REPLY, otherwise null
+     * @param report who reported the failure if {@code kind} is SUSPECTED or DECLARED_DEAD,
+     *     otherwise null
      */
     public record Step(
             Instant at,
@@ -139,8 +140,8 @@ public record Explanation(
     /**
      * A report that a member is suspect or dead.
      *
-     * @param by names of the nodes that made this report
-     * @param reporters total number of nodes that have reported the member so far
+     * @param by names of the one or two nodes that sent this particular report
+     * @param reporters number of nodes that have reported the member, including earlier reports
      * @param deadAt when the suspicion times out; null if it is refuted or the member is dead
      */
     public record Report(

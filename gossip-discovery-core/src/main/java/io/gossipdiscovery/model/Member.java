@@ -21,7 +21,10 @@ public record Member(
         boolean isFlapping,
         boolean isAvoided) {
 
-    /** Creates a member that is not flapping. Callers avoid it unless it is ALIVE. */
+    /**
+     * Creates a member with no record of repeated failures. Load balancers avoid it unless it is
+     * ALIVE.
+     */
     public Member(
             NodeId id, MemberStatus status, long incarnation, Optional<NodeMetadata> metadata) {
         this(id, status, incarnation, metadata, false, status != MemberStatus.ALIVE);
@@ -62,8 +65,8 @@ public record Member(
     }
 
     /**
-     * Returns the status used to route calls. A live member counts as SUSPECT if callers should
-     * avoid it, otherwise as ALIVE.
+     * Returns the status for load balancing. DEAD and LEFT are returned unchanged. Any other member
+     * counts as SUSPECT if {@link #isAvoided} is true, and otherwise as ALIVE.
      */
     public MemberStatus callerStatus() {
         if (!status.isLive()) {

@@ -42,7 +42,7 @@ public record NodeActivity(
      * A host whose packets were dropped.
      *
      * @param from its IP address
-     * @param reason the name of the reason, such as {@code CLUSTER}
+     * @param reason why they were dropped, such as {@code UNKNOWN_KEY}
      */
     public record RejectedSender(String from, String reason, long packets, Instant last) {}
 }

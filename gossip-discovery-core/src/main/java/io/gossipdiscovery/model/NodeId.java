@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import java.time.Instant;
 
 /**
- * Identifies one process of a node. Immutable.
+ * Identifies one run of a node. A restarted node has a new id. Immutable.
  *
  * @param address the address at which other nodes reach the process
  * @param generation a number based on the start time. Of two processes with the same address, the

@@ -174,7 +174,10 @@ final class MessageHandlers implements SwimListener {
         return waitingBytes.get() > MAX_WAITING_BYTES;
     }
 
-    /** Queues a callback of the application, and counts its message as waiting until it runs. */
+    /**
+     * Queues an application callback. Until it runs, its payload counts towards {@link
+     * #MAX_WAITING_BYTES}.
+     */
     private void run(int payloadBytes, Runnable code) {
         long bytes = MESSAGE_BYTES + payloadBytes;
         waitingBytes.addAndGet(bytes);

@@ -23,7 +23,7 @@ public interface Network {
      */
     Transport bind(EventLoopThread eventLoop, InetAddress ip, int port) throws IOException;
 
-    /** Returns UDP and TCP sockets with these limits for TCP. */
+    /** Returns a network that uses real UDP and TCP sockets, with the given limits for TCP. */
     static Network sockets(TcpLimits limits) {
         return (eventLoop, ip, port) -> SocketTransport.bind(eventLoop, ip, port, limits);
     }

@@ -132,9 +132,8 @@ public final class NodeView implements SwimListener {
     }
 
     /**
-     * While this node rejoins the cluster after a long process pause, its member list is
-     * incomplete. The application therefore keeps seeing the previous members and catalog until the
-     * rejoin ends.
+     * Freezes the members and services that the application sees while {@code isRejoining} is true.
+     * The protocol's own member list is incomplete while the node rejoins the cluster.
      */
     @Override
     public void rejoinChanged(boolean isRejoining) {

@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Describes a node: version, settings without keys, health and counters. */
+/** Formats this node's version, settings, health and counters for diagnostics. Omits secrets. */
 final class OwnState {
     /** Name of the built-in request that every node answers with its {@link #settings}. */
     static final String QUESTION = "gossip-discovery.settings";

@@ -32,9 +32,8 @@ final class Warnings implements SwimListener {
     private static final int MAX_REPLIES = 10;
 
     /**
-     * Other nodes can report that they cannot connect to an instance of this node. The instance
-     * then counts as unreachable for this long. Repeated reports restart this period, but are not
-     * logged.
+     * How long the health report lists a local service as unreachable after another node reported
+     * that it cannot connect to it. Does not affect load balancing.
      */
     private static final Duration REMEMBERED = Duration.ofMinutes(10);
 
@@ -43,7 +42,10 @@ final class Warnings implements SwimListener {
     private final NodeView view;
     private final Threads threads;
 
-    /** When callers last reported that they cannot connect to an instance of this node. */
+    /**
+     * For each service instance of this node, when another node last reported a failed connection
+     * to it.
+     */
     private final Map<Instance.Key, Instant> reported = new ConcurrentHashMap<>();
 
     private int replies;
@@ -61,7 +63,7 @@ final class Warnings implements SwimListener {
         return isUnreached;
     }
 
-    /** Returns the registered instances that were recently reported as unreachable. */
+    /** Returns this node's service instances to which other nodes recently could not connect. */
     List<Instance> unreachableInstances() {
         Instant first = Instant.now().minus(REMEMBERED);
         reported.values().removeIf(time -> time.isBefore(first));

@@ -64,8 +64,8 @@ final class PacketHandler {
     }
 
     /**
-     * Decodes a packet. Returns null if it is invalid or was meant for this node before a restart.
-     * If the packet only asks for this node's id, sends the id and also returns null.
+     * Decodes a packet. Returns null if it is invalid or addressed to an earlier process at this
+     * address. If the packet only asks for this node's id, sends the id and also returns null.
      */
     @Nullable Packet read(TransportKind transport, Address from, ByteBuffer bytes) {
         Packet packet;
@@ -154,8 +154,8 @@ final class PacketHandler {
     }
 
     /**
-     * Reacts to the message in a packet. Pings and requests for gossip are answered here. For all
-     * other message types, the responsible part of the protocol is called.
+     * Answers pings and requests for gossip. Then passes the packet to {@link FailureDetector},
+     * {@link Sync} and {@link ApplicationMessages}, which each handle their own message types.
      */
     void answer(Packet packet) {
         recordArrival(packet);

@@ -45,9 +45,8 @@ public final class Swim {
     static final long PAUSE_THRESHOLD_NANOS = 250_000_000L;
 
     /**
-     * After a long process pause, this node forgets all members and joins again. The application
-     * still sees the members from before the pause until the rejoin is complete, but at most for
-     * this time.
+     * Maximum time for which the application still sees the old member list while this node rejoins
+     * the cluster after a long process pause.
      */
     private static final long MAX_REJOIN_NANOS = 60_000_000_000L;
 
@@ -69,7 +68,10 @@ public final class Swim {
 
     private long rejoinNanos;
 
-    /** Limits how long rejoining the cluster may take after a long process pause. */
+    /**
+     * Fires if rejoining the cluster takes too long. The application then sees the members found so
+     * far.
+     */
     private final Timer rejoinTimer = new Timer();
 
     /** True while the node drops packets that waited in the socket during a long pause. */

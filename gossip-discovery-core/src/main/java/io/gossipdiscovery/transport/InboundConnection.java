@@ -15,9 +15,9 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 
 /**
- * An accepted TCP connection that reads one packet. It then closes, unless the peer opened it to
- * detect a crash of this process. The buffer grows only as data arrives, so a forged length header
- * cannot waste memory.
+ * An accepted TCP connection that reads one packet. It then closes, unless it is a lifeline. A
+ * lifeline stays open, so that the peer sees it break if this process crashes. The buffer grows
+ * only as data arrives, so a forged length header cannot waste memory.
  */
 final class InboundConnection extends LoopSocket<SocketChannel> {
     private static final int INITIAL_BYTES = 2048;

@@ -46,7 +46,10 @@ abstract class LoopSocket<S extends SelectableChannel> implements NioIoHandle {
     /** Called if {@link #onReady} throws an exception, or if the timeout is reached. */
     abstract void onFailure(Throwable cause);
 
-    /** Takes over a new socket. It is closed at the latest when the event loop ends. */
+    /**
+     * Sets the socket and makes it non-blocking. It is closed at the latest when the event loop
+     * ends.
+     */
     final void use(S socket) throws IOException {
         this.socket = socket;
         eventLoop.openSockets().add(this);

@@ -52,8 +52,8 @@ public final class ProtocolDriver implements TransportListener {
     private static final long LATE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     /**
-     * After a process pause, waiting packets are read before timers run. Reading ends after this
-     * many event loop iterations without a packet, because a TCP packet can take several.
+     * After a process pause, all waiting packets count as read once this many event loop iterations
+     * in a row have delivered none. One is too few, as a TCP connection must be accepted first.
      */
     private static final int EMPTY_TURNS = 3;
 
@@ -166,8 +166,8 @@ public final class ProtocolDriver implements TransportListener {
     }
 
     /**
-     * Shows member changes to the application, then sends the queued packets. So this node never
-     * confirms an update that its application cannot see yet.
+     * Updates the member list that the application reads, then sends the queued packets. The order
+     * matters: those packets may acknowledge updates, which must be visible here by then.
      */
     private void endTurn() {
         isTurnOpen = false;

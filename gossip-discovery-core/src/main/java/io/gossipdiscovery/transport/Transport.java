@@ -16,9 +16,6 @@ public interface Transport extends Outbox {
     /** Sends the packets that were collected since the last call. May call the listener. */
     void flush();
 
-    /**
-     * Stops sending and receiving. Does nothing for sockets: {@link EventLoopThread#close} closes
-     * them.
-     */
+    /** Stops an in-memory transport. Real sockets are closed by {@link EventLoopThread#close}. */
     default void close() {}
 }

@@ -18,8 +18,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * Receives the events of other members, each once and in order. Reports those that are lost.
  *
- * <p>If a publisher dies or leaves, some members may miss its last events. Another member then
- * publishes a {@link Message.PublisherEnded}, so that they can detect the loss.
+ * <p>If a publisher dies or leaves, some members may miss its last events. Surviving members
+ * therefore broadcast the last event number they got, in a {@link Message.PublisherEnded}.
  */
 final class EventReceiver {
     /**
@@ -29,8 +29,8 @@ final class EventReceiver {
     static final int MAX_PUBLISHERS = MemberList.CAPACITY;
 
     /**
-     * Minimum delay between a publisher's end and this node's announcement of the last event it got
-     * from that publisher. The announcement lets other nodes notice that they missed events.
+     * Minimum wait after a publisher dies or leaves, before this node broadcasts the last event
+     * number that it got from that publisher.
      */
     private static final long MIN_DELAY_NANOS = 1_000_000_000L;
 
@@ -123,9 +123,8 @@ final class EventReceiver {
     }
 
     /**
-     * When a member that published events dies, leaves or restarts, others may have missed its last
-     * events. This method schedules an announcement of the last event number received from it, so
-     * that they can detect the loss.
+     * If a publisher has died, left or restarted, schedules a broadcast of the last event number
+     * that this node got from it. Members with a lower number then know that they missed events.
      */
     void memberChanged(MemberChange change) {
         Member before = change.before();
@@ -151,7 +150,8 @@ final class EventReceiver {
     }
 
     /**
-     * Returns the milliseconds that have passed since the given time.
+     * Returns the milliseconds since a timestamp of {@code Timers.elapsedNanos}. 0 gives the
+     * uptime.
      *
      * @param sinceNanos a time measured from this node's start, so passing 0 returns the node's
      *     uptime
@@ -171,8 +171,8 @@ final class EventReceiver {
         private long receivedNanos;
 
         /**
-         * After this publisher has stopped: the highest of its event numbers that any node has
-         * announced as final. This node makes its own announcement only if it knows a higher one.
+         * Highest event number of this publisher in any {@link Message.PublisherEnded} so far.
+         * Keeps this node from repeating what another node has already sent.
          */
         private long reported;
 

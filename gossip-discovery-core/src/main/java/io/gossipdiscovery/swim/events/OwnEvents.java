@@ -59,8 +59,8 @@ final class OwnEvents {
     }
 
     /**
-     * Returns the number of the first event published at or after the given time. If such events
-     * were already dropped, returns 1, so that the receiver is told that it has lost events.
+     * Returns the number of the first event published at or after the given time. If that event is
+     * no longer stored, its number is unknown, and the result is the lowest possible one: 1.
      */
     long firstSince(long nanos) {
         if (droppedNanos >= nanos) {
@@ -71,8 +71,8 @@ final class OwnEvents {
     }
 
     /**
-     * Returns the stored events that fit in {@code roomBytes}, starting at number {@code first}.
-     * Includes the earliest of these events even if it is too large.
+     * Returns stored events, starting at number {@code first}, up to a total of {@code roomBytes}.
+     * If the first event alone is larger, it is returned anyway.
      */
     List<Message.EventItem> from(long first, int roomBytes) {
         List<Message.EventItem> items = new ArrayList<>();

@@ -212,7 +212,7 @@ final class Publisher {
         /** Number of the first event to deliver to this member, or 0 if not determined yet. */
         private long start = events.latest() == 0 ? 1 : 0;
 
-        /** Number of the first event that the member has not confirmed. */
+        /** Number of the first event that this receiver has not acknowledged. */
         private long next = start;
 
         /** Number of the last event that was sent. */

@@ -34,8 +34,8 @@ public final class FailureDetector {
     private static final int SEARCH_PROBES = 8;
 
     /**
-     * Extra probes per interval for members that have answered before. Used while the list may
-     * contain forged members, so that probing those does not delay the detection of real failures.
+     * Extra probes per interval, sent to members that have answered before. They keep failure
+     * detection fast if a faulty node has filled the member list with nodes that do not exist.
      */
     private static final int PROVEN_PROBES = 3;
 
@@ -45,7 +45,7 @@ public final class FailureDetector {
      */
     private static final int REPEAT_RECEIVERS = 8;
 
-    /** Average number of nodes in a large cluster that probe a suspect when its timeout expires. */
+    /** Average number of nodes that probe a suspect one last time before declaring it dead. */
     private static final int FINAL_PROBERS = 32;
 
     private final SwimContext context;
@@ -158,8 +158,8 @@ public final class FailureDetector {
     }
 
     /**
-     * Handles a suspicion timeout. Declares the suspect dead if a probe by this node failed, too.
-     * Otherwise, probes it and decides again later.
+     * Called when a suspect has not shown in time that it is alive. Declares it dead if this node's
+     * own probe of it has failed. Otherwise, probes it and decides again later.
      */
     private void decide(MemberState suspect, Suspicion suspicion) {
         if (membership.localMember().isLeaving()) {

@@ -24,7 +24,9 @@ final class Isolation {
     /** In clusters smaller than this, a node never assumes that it is cut off. */
     private static final int MIN_CLUSTER_SIZE = 4;
 
-    /** If more than this many members reply, this node no longer assumes that it is cut off. */
+    /**
+     * A node stops assuming that it is cut off once more than this many members answer its probes.
+     */
     private static final int MAX_ANSWERS = 2;
 
     private final SwimContext context;

@@ -31,14 +31,13 @@ final class Lifelines {
     static final long UPDATE_DELAY_NANOS = 250_000_000L;
 
     /**
-     * While many nodes join, this node waits before it opens the connections that detect crashes.
-     * Each member of the cluster lengthens the wait by this time.
+     * During a burst of joins, choosing which members to monitor is delayed by this time multiplied
+     * by the cluster size.
      */
     private static final long GROWTH_DELAY_NANOS = 10_000_000L;
 
     /**
-     * Maximum time for which a series of joins can delay opening the connections that detect
-     * crashes.
+     * Maximum time to wait for a burst of joins to end before choosing which members to monitor.
      */
     private static final long MAX_GROWTH_NANOS = 30_000_000_000L;
 
@@ -64,7 +63,7 @@ final class Lifelines {
 
     private final Timer update = new Timer();
 
-    /** When the pending update of the monitoring connections was first scheduled. */
+    /** Time of the first join or departure that {@link #update()} has not handled yet. */
     private long firstChangeNanos;
 
     Lifelines(SwimContext context, MemberList members, PacketSender sender, Prober prober) {

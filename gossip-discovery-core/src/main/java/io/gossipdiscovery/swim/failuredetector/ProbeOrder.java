@@ -17,8 +17,8 @@ import java.util.random.RandomGenerator;
  */
 final class ProbeOrder {
     /**
-     * Members that join during a round of probes are inserted into that round's list. At this
-     * length a new round starts instead, so that constant joins cannot grow the list without bound.
+     * Maximum length of the list of members to probe. At the limit, the list is rebuilt from the
+     * live members, so that constant joins cannot grow it without bound.
      */
     private static final int CAPACITY = 2 * MemberList.CAPACITY;
 

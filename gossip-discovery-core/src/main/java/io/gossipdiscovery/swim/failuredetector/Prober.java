@@ -34,11 +34,11 @@ final class Prober {
     static final int MIN_REFUSAL_WAIT_DIVISOR = 5;
 
     /** Probe timeout multiplier while many nodes are starting and therefore reply slowly. */
-    private static final int GROWTH_FACTOR = 8;
+    private static final int BUSY_CLUSTER_FACTOR = 8;
 
     /**
-     * In a large cluster, replies are slow while a change is being gossiped. During that time, a
-     * probe waits one normal timeout for each group of this many members.
+     * While a change spreads through a large cluster, replies are slow. The ping timeout is then
+     * multiplied by cluster size / this number.
      */
     private static final int MEMBERS_PER_TIMEOUT = 256;
 
@@ -67,10 +67,7 @@ final class Prober {
      */
     private static final int NEEDED_ANSWERS = 2;
 
-    /**
-     * To tell a crash from a firewall or local network fault, this node counts the members that
-     * recently refused a connection or answered a probe. It looks back this many probe intervals.
-     */
+    /** Number of probe intervals for which a refused connection or a reply counts as recent. */
     private static final int RECENT_INTERVALS = 2;
 
     private final SwimContext context;
@@ -84,8 +81,8 @@ final class Prober {
     private final Map<NodeId, Probe> byTarget = new HashMap<>();
 
     /**
-     * When a probe last failed for a member that has never answered this node. A recent failure
-     * suggests that the member list contains members that a faulty node made up.
+     * Time of the last failed probe of a member that has never answered. Such a member may not
+     * exist at all, because a faulty node can spread false addresses.
      */
     private long unprovenFailedNanos = Timers.NEVER;
 
@@ -149,27 +146,26 @@ final class Prober {
         }
     }
 
-    /** Returns the time for one attempt. It is longer if this node or the cluster is busy. */
+    /**
+     * Returns how long to wait for the reply to a ping. It is longer if this node or the cluster is
+     * busy.
+     */
     private long timeoutNanos() {
         int factor = Math.max(localHealth.stretchFactor(), clusterFactor());
         return Math.max(factor * config.timeoutNanos(), context.timers().busyNanos());
     }
 
-    /**
-     * Returns how many times longer a probe should wait because the cluster is busy, for example
-     * while many nodes join. Results below 2 mean the normal timeout.
-     */
+    /** Returns the factor for the ping timeout: normally 1, and more while the cluster is busy. */
     private int clusterFactor() {
         if (someMembersMayNotExist()) {
             return 1;
         }
         if (members.isGrowing()) {
-            return GROWTH_FACTOR;
+            return BUSY_CLUSTER_FACTOR;
         }
         boolean isSpreadingNews = context.now() - membership.lastChangeNanos() < NEWS_NANOS;
-        return isSpreadingNews
-                ? Math.min(GROWTH_FACTOR, members.clusterSize() / MEMBERS_PER_TIMEOUT)
-                : 1;
+        int sizeFactor = Math.max(1, members.clusterSize() / MEMBERS_PER_TIMEOUT);
+        return isSpreadingNews ? Math.min(BUSY_CLUSTER_FACTOR, sizeFactor) : 1;
     }
 
     private void pingByUdp(Probe probe) {
@@ -216,8 +212,8 @@ final class Prober {
     }
 
     /**
-     * Returns whether a failed probe may mean that this node itself is slow or cut off. Returns
-     * false if other members do reply and the target has never done so.
+     * Returns whether a failed probe may mean that this node itself is slow or cut off. If the
+     * target has never replied while other members do, the target is the more likely cause.
      */
     private boolean mayBeOwnFault(Probe probe) {
         return probe.targetExists()
@@ -339,7 +335,7 @@ final class Prober {
 
     /**
      * Whether refused connections indicate crashes rather than a firewall or local network fault.
-     * True if only a few members refuse, or if at least two have recently answered probes.
+     * True if only a few members refuse, or if any two members have recently answered probes.
      */
     private boolean isRefusalCredible() {
         long sinceNanos = context.now() - RECENT_INTERVALS * config.intervalNanos();

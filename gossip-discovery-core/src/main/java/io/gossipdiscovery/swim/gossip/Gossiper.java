@@ -39,8 +39,8 @@ public final class Gossiper {
     private static final int LEAVE_PACKETS = 64;
 
     /**
-     * Number of batches in which a leaving node sends its leave message. It is high enough for each
-     * receiver to get two copies, in case one is lost.
+     * Number of bursts of packets in which a leaving node announces that it leaves. The bursts go
+     * through the list of receivers at least twice, in case a packet is lost.
      */
     private static final int LEAVE_ROUNDS = 2 * MAX_DIRECT / LEAVE_PACKETS;
 
@@ -55,8 +55,8 @@ public final class Gossiper {
     private boolean hasDifferentView;
 
     /**
-     * Whether a peer's member list has ever matched this node's. Until then, this node does not
-     * broadcast rumors, so that nodes starting together do not flood each other.
+     * Whether a peer's member list has ever matched this node's. Until then, this node sends news
+     * to a few members instead of all, so that nodes starting together do not flood each other.
      */
     private boolean hasJoined;
 

@@ -137,8 +137,8 @@ public final class PacketSender {
     }
 
     /**
-     * Answers a ping from a node that knows only this node's address, so that it learns the full
-     * id. The reply is kept small, because the source address may be spoofed.
+     * Answers the first ping of a node that wants to join. The reply tells it this node's {@link
+     * NodeId}, and is kept small because the source address may be spoofed.
      */
     public void introduce(Packet request) {
         NodeId to = request.sender();
@@ -149,7 +149,11 @@ public final class PacketSender {
         send(request.transport(), isUdp ? request.from() : to.address(), packet);
     }
 
-    /** Pings a member to learn which version of this node's metadata it holds. */
+    /**
+     * Pings a member to learn which version of this node's metadata it holds.
+     *
+     * @param includeMetadata whether to attach the latest metadata, in case the member lacks it
+     */
     public void askForHeldVersion(MemberState member, boolean includeMetadata) {
         Message ping = ping(member.id(), context.random().nextLong());
         udp.begin(members.self().id(), member.id().generation(), ping);
@@ -258,8 +262,8 @@ public final class PacketSender {
     }
 
     /**
-     * Fills an outgoing packet with queued rumors. If the receiver is unknown or considered dead,
-     * adds only the statuses of the two nodes, so that they can find each other again.
+     * Fills an outgoing packet with queued rumors. A receiver that is unknown or considered dead
+     * gets no queued rumors, only this node's status and the status recorded for the receiver.
      *
      * @param target the receiver, or null if it is not a known member
      */

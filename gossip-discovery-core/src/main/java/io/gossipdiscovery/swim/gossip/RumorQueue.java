@@ -103,7 +103,10 @@ final class RumorQueue {
     private static final class Entry implements Comparable<Entry> {
         private final Key key;
 
-        /** Whether the rumor is a suspicion or a refutation. These are sent fewer times. */
+        /**
+         * True if the rumor starts or ends a suspicion. It is then repeated less often than other
+         * rumors.
+         */
         private final boolean isShortLived;
 
         private final byte[] bytes;

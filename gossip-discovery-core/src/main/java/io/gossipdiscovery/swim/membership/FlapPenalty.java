@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
  * member.
  *
  * @param returns number of times it came back from DEAD, or restarted without a graceful leave
- * @param limit number of returns from which callers avoid the member
+ * @param limit load balancers avoid the member once {@code returns} reaches this number
  * @param end timer that clears the count; each return restarts it
  */
 record FlapPenalty(int returns, int limit, Timers.Timer end) {

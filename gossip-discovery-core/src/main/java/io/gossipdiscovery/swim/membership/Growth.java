@@ -13,12 +13,12 @@ final class Growth {
     /** More joins per second than this count as a burst, so the protocol reduces load. */
     private static final int ARRIVALS_PER_SECOND = 10;
 
-    /** Minimum time for which the protocol reduces load after a burst of joins. */
+    /** Minimum time for which {@link #isGrowing} stays true after a burst of joins. */
     private static final long MIN_NANOS = 3_000_000_000L;
 
     /**
-     * After a burst of joins, the protocol reduces its load for a period that grows with the
-     * cluster size. Each member lengthens that period by this much.
+     * After a burst of joins, {@link #isGrowing} stays true for {@link #MIN_NANOS}, plus this time
+     * multiplied by the cluster size.
      */
     private static final long NANOS_PER_MEMBER = 10_000_000L;
 

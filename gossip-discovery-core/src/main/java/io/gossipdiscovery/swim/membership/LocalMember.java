@@ -30,14 +30,14 @@ public final class LocalMember {
     static final int CHANGE_BURST = 4;
 
     /**
-     * Number of urgent metadata changes that are sent at once. Further ones are delayed. A change
-     * is urgent if other applications must stop calling an instance.
+     * Burst size of the rate limit for urgent metadata changes. A change is urgent if other
+     * applications must stop calling an instance.
      */
     static final int URGENT_CHANGE_BURST = 32;
 
     /**
-     * Upper bound for a random increase of the generation, the number that distinguishes processes
-     * at one address. Randomness keeps two processes from choosing the same number.
+     * When this node needs a new id, it raises {@link NodeId#generation} by a random step below
+     * this bound. Randomness keeps two processes from choosing the same id.
      */
     private static final int MAX_GENERATION_STEP = 1 << 16;
 
@@ -74,8 +74,8 @@ public final class LocalMember {
     }
 
     /**
-     * Replaces the instances that this node serves. If changes come too fast, only the latest one
-     * is sent, as soon as the limit allows.
+     * Replaces the service instances of this node. Changes are rate-limited: if they come too fast,
+     * sending is delayed and only the latest one is sent.
      *
      * @throws IllegalArgumentException if the metadata would be too large
      */
@@ -146,9 +146,8 @@ public final class LocalMember {
     }
 
     /**
-     * Handles a rumor about this node's own metadata. If it claims a higher version than the real
-     * one, other nodes would ignore real updates, so this node republishes its metadata to
-     * supersede it.
+     * Handles a rumor about this node's own metadata. A rumor with too high a version would make
+     * other nodes ignore real updates. This node then publishes a still higher version.
      */
     public void merge(Rumor.Metadata rumor) {
         if (isLeaving()
@@ -166,9 +165,8 @@ public final class LocalMember {
     }
 
     /**
-     * Handles news of another process at this node's address. If that process has a higher
-     * generation (start time), peers would ignore this node as outdated. So this node takes an even
-     * higher one.
+     * Gives this node a new id if another process at its address had a higher {@link
+     * NodeId#generation}, as after a clock was set back. Peers would otherwise ignore this node.
      */
     public void takeGenerationAbove(long generation) {
         if (generation > self.id.generation()) {
@@ -187,16 +185,18 @@ public final class LocalMember {
         members.update(self, alive, true, () -> self.incarnation = incarnation);
     }
 
-    /** Returns whether a node id with a higher generation than this one can still be created. */
+    /**
+     * Returns whether the number leaves room for a higher one below {@link NodeId#MAX_GENERATION}.
+     */
     static boolean canBeExceeded(long generation) {
         return generation <= NodeId.MAX_GENERATION - MAX_GENERATION_STEP;
     }
 
     /**
-     * Gives this node a new id, so that other nodes treat it as a restarted process. The id's
-     * generation, which orders the processes at one address, is higher than {@code above}. Acts at
-     * most once per probe interval, so that two processes at one address do not change ids in a
-     * tight loop.
+     * Gives this node a new id, so that other nodes treat it as a restarted process. Does nothing
+     * if the id has already changed within the last probe interval.
+     *
+     * @param above the new {@link NodeId#generation} will be higher than this number
      */
     private void startGeneration(long above) {
         long pauseNanos = context.now() - generationChangedNanos;

@@ -6,7 +6,7 @@ import io.gossipdiscovery.swim.message.Rumor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One change of what this node knows about a member, itself included.
+ * One change in the member list. The changed member may be the local node.
  *
  * @param member the member's current state, which may be newer than {@code after}
  * @param before null if the member was unknown
@@ -29,7 +29,10 @@ public record MemberChange(
                 || before.status().isLive() != after.status().isLive();
     }
 
-    /** Whether the member's incarnation increased, as it does when it refutes a suspicion. */
+    /**
+     * Returns whether the member has announced anew that it is alive, as it does when it is
+     * suspected.
+     */
     public boolean isRefutation() {
         return before != null
                 && after != null

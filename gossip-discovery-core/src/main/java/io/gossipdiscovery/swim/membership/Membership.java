@@ -25,8 +25,8 @@ public final class Membership {
     static final long NANOS_PER_SECOND = 1_000_000_000L;
 
     /**
-     * Seconds to remember a forged death report that uses the highest possible generation. The real
-     * node cannot override such a report, so it must be forgotten soon.
+     * Seconds to remember a forged death report whose version is so high that the real node cannot
+     * outbid it. The node counts as dead until the report is forgotten.
      */
     private static final long IRREFUTABLE_SECONDS = 10;
 
@@ -95,8 +95,8 @@ public final class Membership {
     }
 
     /**
-     * Returns whether to distrust a rumor that a member is dead: the rumor contains no proof, and
-     * the member has not yet had time to show that it is alive.
+     * Returns whether it is too early to believe a rumor that a member is dead. The member must
+     * first be a suspect for a while, unless it has refused connections from two nodes.
      */
     private boolean isTooEarly(Rumor.Dead dead, MemberState member) {
         return member.isLive()
@@ -278,7 +278,10 @@ public final class Membership {
         }
     }
 
-    /** Adds a report to a suspicion. Gossips new reports, so that all nodes shorten the timeout. */
+    /**
+     * Records that a further node suspects the member, and passes that news on. The more nodes
+     * suspect a member, the sooner it is declared dead.
+     */
     private void confirm(MemberState member, Rumor.Suspect report) {
         if (member.suspicion != null && member.suspicion.confirm(report)) {
             members.update(member, report, true, () -> {});
@@ -317,8 +320,8 @@ public final class Membership {
     }
 
     /**
-     * Returns whether to pass a rumor on. Excludes a status that this node only assumed for an
-     * unknown sender, and forged rumors whose generation is too high to be overridden.
+     * Returns whether to pass a rumor on. Excludes the placeholder that this node creates for an
+     * unknown sender, and forged rumors that the real member could never correct.
      */
     private static boolean isWorthGossiping(Rumor.StatusRumor rumor) {
         return rumor.incarnation() > 0 && !isIrrefutable(rumor);

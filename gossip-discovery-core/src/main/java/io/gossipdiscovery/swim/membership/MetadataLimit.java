@@ -14,7 +14,8 @@ final class MetadataLimit {
     static final int SMALL_BYTES = 4 * 1024;
 
     /**
-     * Maximum memory for all large metadata together. At the limit, new large metadata is ignored.
+     * Maximum total memory for metadata larger than {@link #SMALL_BYTES}. At the limit, further
+     * metadata of that size is ignored.
      */
     static final long MAX_BYTES = 64L << 20;
 

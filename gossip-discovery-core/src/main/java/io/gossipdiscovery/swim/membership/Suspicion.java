@@ -55,7 +55,9 @@ public final class Suspicion {
         return startNanos;
     }
 
-    /** Number of distinct reporters. Stops counting when the timeout is at its minimum. */
+    /**
+     * Number of nodes that suspect the member, up to the number needed to confirm the suspicion.
+     */
     public int reporterCount() {
         return reporters.size();
     }
@@ -69,8 +71,8 @@ public final class Suspicion {
     }
 
     /**
-     * Records a further report that the member is suspect. Returns true if the report adds
-     * information: it raises {@link #reporterCount} or brings new evidence of the failure.
+     * Records a further report that the member is suspect. Returns true if the report raises {@link
+     * #reporterCount} or adds evidence, such as a refused connection.
      */
     boolean confirm(Rumor.Suspect report) {
         boolean isNewEvidence = addEvidence(report);
@@ -98,7 +100,7 @@ public final class Suspicion {
         return isNew;
     }
 
-    /** Whether a node reported that the suspect refused its connection. */
+    /** Returns whether the given node has reported a refused connection to the suspect. */
     public boolean isRefusedReporter(NodeId node) {
         return has(refusedReporters, node);
     }
@@ -123,9 +125,8 @@ public final class Suspicion {
     }
 
     /**
-     * Builds the rumor that tells other nodes of this suspicion, with the strongest evidence of
-     * failure so far. As the reporter, it names the first node whose connection the suspect
-     * refused, or else the first node that suspected it.
+     * Builds the rumor that tells other nodes of this suspicion. It names the strongest evidence so
+     * far, and one node that suspects the member, preferably one whose connection was refused.
      */
     Rumor.Suspect rumor(NodeId suspect, long incarnation) {
         NodeId reporter = refusedReporters.isEmpty() ? reporters.get(0) : refusedReporters.get(0);

@@ -164,8 +164,8 @@ final class Bytes {
     }
 
     /**
-     * Writes {@code value} if this object is a writer, or reads and returns {@code length} bytes if
-     * it is a reader. The length itself is neither written nor read.
+     * When writing, stores {@code value} without its length and returns it. When reading, returns
+     * the next {@code length} bytes.
      */
     private byte[] array(byte[] value, int length) {
         if (!isReading) {
@@ -197,7 +197,7 @@ final class Bytes {
         return sizePlusOne == 0 ? null : array(payload, (int) sizePlusOne - 1);
     }
 
-    /** Writes or reads a byte array that is never null, preceded by its length. */
+    /** Like {@link #payload}, but for a byte array that is never null. */
     byte[] content(byte[] value) {
         return Objects.requireNonNullElse(payload(value), value);
     }
@@ -236,11 +236,12 @@ final class Bytes {
     }
 
     /**
-     * Writes or reads a list: first its size, then its elements.
+     * Writes or reads a list: first its size, then its items.
      *
      * @param value the list to write; ignored when reading
-     * @param example any element. When reading, it fills the unused argument of {@code element}
-     * @param element the function that writes or reads one element
+     * @param example a dummy item, passed to {@code element} when reading because no real one
+     *     exists yet
+     * @param element the function that writes or reads one item
      */
     <T> List<T> list(List<T> value, T example, UnaryOperator<T> element) {
         List<T> copy = new ArrayList<>();

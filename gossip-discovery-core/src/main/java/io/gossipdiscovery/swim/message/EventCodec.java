@@ -23,7 +23,10 @@ public final class EventCodec {
                 : MAX_ITEM_BYTES;
     }
 
-    /** Returns the size of the name and the payload of a question or an answer. */
+    /**
+     * Returns the bytes of application data in a {@link Message.Question} or {@link
+     * Message.Answer}.
+     */
     public static int contentBytes(Message message) {
         if (message instanceof Message.Question question) {
             return Limits.utf8Length(question.name()) + question.payload().length;

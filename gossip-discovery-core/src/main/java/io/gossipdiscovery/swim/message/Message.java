@@ -12,16 +12,16 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * What a packet asks or answers. Rumors can accompany any message. Below, {@code s} is the sequence
- * number that matches a reply to its request.
+ * What a packet asks or answers. Rumors can accompany any message. Below, capital letters are
+ * nodes, and {@code s} is the sequence number that matches a reply to its request.
  *
  * <pre>
  *   direct probe        A ── Ping(s) ──► T          T ── Ack(s) ──► A
  *   indirect probe      A ── PingRequest(s, T) ──► H ── Ping(s') ──► T
  *                       T ── Ack(s') ──► H ── Ack(s) ──► A
  *                       if T does not reply to H:   H ── Nack(s) ──► A
- *   restarted member    A ── Ping(s) for the old generation of T ──► T    T ── Replaced(s) ──► A
- *   announcement        A ── Announcement ──► all members, if they are few
+ *   restarted member    A ── Ping(s) for the previous process T ──► T    T ── Replaced(s) ──► A
+ *   announcement        A ── Announcement ──► all members of a small cluster
  *   pull                A ── Pull(hash) ──► B       B ── Gossip with B's rumors ──► A
  *   sync, join          A ── SyncRequest ──► B      B ── SyncReply with what differs ──► A
  *                       A ── Gossip with what B lacks ──► B
@@ -31,7 +31,7 @@ import java.util.Objects;
  *                       C ── ReportRequest(T) ──► A
  *                       A ── Report with what it remembers about T ──► C
  *   events              P ── Events ──► all members
- *                       A ── EventRequest(next) ──► P, confirms the earlier ones
+ *                       A ── EventRequest(next) ──► P, acknowledges all before next
  *   question            A ── Question(s) ──► members       M ── Answer(s) ──► A
  *   wrong address       A cannot connect to an instance of T ── Unreachable(host, port) ──► T
  * </pre>
@@ -165,7 +165,8 @@ public sealed interface Message {
      *
      * @param salt random number copied from the request, which matches this reply to it
      * @param bucketBits log2 of the number of buckets into which members are grouped by address
-     * @param buckets the buckets whose members are all in this packet
+     * @param buckets the buckets that are sent completely. For other buckets, the packet has only
+     *     the members that the requester lacks
      */
     record SyncReply(long salt, int bucketBits, BitSet buckets) implements Message {
         public SyncReply {
@@ -276,8 +277,8 @@ public sealed interface Message {
      * {@code items} is empty, the message only tells the receiver which event numbers are
      * available.
      *
-     * @param start number of the first event published since the receiver's process started, or 0
-     *     if the sender does not know it
+     * @param start the receiver needs no events below this number, as they predate its start. 0 if
+     *     the sender does not know that number yet
      * @param oldest number of the oldest event that the sender can still send
      * @param latest number of the sender's latest event
      * @param first number of the first event in {@code items}
@@ -318,7 +319,8 @@ public sealed interface Message {
     }
 
     /**
-     * Announces that a publisher died, left or restarted, so members can detect events they missed.
+     * Sent by a surviving member after a publisher died, left or restarted. States the publisher's
+     * last event number, so that members with a lower number know that they missed events.
      *
      * @param latest number of the publisher's last event, as far as the sender knows
      * @param ageMillis time since the sender last received an event from that publisher
@@ -326,12 +328,10 @@ public sealed interface Message {
     record PublisherEnded(NodeId publisher, long latest, long ageMillis) implements EventItem {}
 
     /**
-     * Tells a publisher that all events before {@code next} have arrived, and requests the rest.
+     * A subscriber's acknowledgement of all events before {@code next}, and request for the rest.
      *
-     * @param next number of the first missing event, or 0 if the sender does not know yet where to
-     *     start
-     * @param ageMillis time since the sender's process started. The publisher uses it to choose the
-     *     first event to deliver to a new member
+     * @param next number of the first missing event, or 0 if the subscriber has received none yet
+     * @param ageMillis the subscriber's uptime. A new subscriber gets no events older than that
      */
     record EventRequest(long next, long ageMillis) implements Message {
         @Override

@@ -12,8 +12,8 @@ public final class PacketPrefix {
     private static final int BYTES = 16;
 
     /**
-     * Offset at which to put decrypted bytes into a buffer. It leaves room in front for the header
-     * fields that encrypted packets omit.
+     * Offset at which to put decrypted bytes into a buffer. It leaves room for {@link #restore} to
+     * write the packet header in front of them.
      */
     public static final int CONTENT_AT = BYTES - 1;
 

@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Rumor {
     NodeId about();
 
-    /** Writes this rumor, or reads one of the same kind if {@code bytes} is a reader. */
+    /**
+     * Defines the byte format for both directions. If {@code bytes} writes, this rumor is written.
+     * If it reads, the result is the decoded rumor.
+     */
     Rumor transfer(Bytes bytes);
 
     /**
@@ -101,8 +104,9 @@ public sealed interface Rumor {
      * The member is dead: it did not refute a suspicion in time, or its process has provably ended.
      *
      * @param evidence what the reporter saw
-     * @param secondReporter a second node whose connection was refused, or null. With two
-     *     reporters, a receiver accepts the rumor without a suspicion of its own
+     * @param secondReporter set if the member refused connections from both {@code reporter} and a
+     *     second node. Receivers then believe the rumor at once, instead of first suspecting the
+     *     member
      */
     record Dead(
             NodeId about,

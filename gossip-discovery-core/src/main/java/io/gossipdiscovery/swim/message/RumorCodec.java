@@ -24,8 +24,8 @@ public final class RumorCodec {
     private static final int MAX_PREFIX_BYTES = 4;
 
     /**
-     * One dummy rumor of each kind, which serves as the decoder for that kind. Its position in this
-     * list, counted from 1, is the code that identifies the kind in a packet.
+     * One dummy rumor of each kind. To decode a rumor, the codec calls {@link Rumor#transfer} on
+     * the dummy of that kind. Packets identify a kind by its position in this list, from 1.
      */
     private static final List<Rumor> EXAMPLES =
             List.of(

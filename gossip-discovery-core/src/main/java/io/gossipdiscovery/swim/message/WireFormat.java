@@ -4,7 +4,8 @@ import java.nio.charset.StandardCharsets;
 
 /**
  * Constants of the wire format. Big-endian; lengths precede their data; {@code varint} is unsigned
- * LEB128. See {@code docs/reference/wire-format.md}.
+ * LEB128. See {@code docs/reference/wire-format.md}. The numbers below are sizes in bytes. A
+ * generation is the start time of a process.
  *
  * <pre>
  * packet  = magic 2 · version 1 · type 1 · checksum 4 · cluster tag 8 · sender node
@@ -36,8 +37,8 @@ public final class WireFormat {
     public static final long MAX_COUNTER = 1L << 62;
 
     /**
-     * To find where two member lists differ, a sync request splits the members into groups
-     * (buckets) and hashes each. This is the base-2 logarithm of the minimum number of groups.
+     * A sync request compares the members in at least 2<sup>6</sup> groups (buckets), with one hash
+     * each.
      */
     public static final int MIN_BUCKET_BITS = 6;
 

@@ -5,6 +5,6 @@ import java.util.function.Consumer;
 /** All listeners of one node. */
 @FunctionalInterface
 public interface Listeners {
-    /** Passes an event to each listener. An exception aborts the current protocol step. */
+    /** Calls {@code event} once for each listener. The protocol does not catch exceptions. */
     void notify(Consumer<SwimListener> event);
 }

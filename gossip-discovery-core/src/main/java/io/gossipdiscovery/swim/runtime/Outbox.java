@@ -19,8 +19,8 @@ public interface Outbox {
     void sendTcp(Address to, ByteBuffer packet);
 
     /**
-     * Sends the packet over a TCP connection that then stays open, at most one per address. If the
-     * connection fails or the peer closes it, the transport calls {@code Swim.tcpChanged}.
+     * Sends the packet over a TCP connection that then stays open to detect a crash of the peer. If
+     * it breaks, the transport reports {@link TcpEvent#LIFELINE_BROKEN}. At most one per address.
      */
     void openLifeline(Address to, ByteBuffer packet);
 

@@ -17,7 +17,7 @@ import java.util.List;
  * @param attempts number of attempts, direct or through helpers
  * @param helpers members that pinged the target for this node and got no reply either
  * @param missingHelpers members that were asked to do so, but did not answer this node
- * @param tcp answer to a TCP connection, or null if none was tried
+ * @param tcp outcome of the TCP connection attempt, or null if none was tried
  */
 public record ProbeReport(
         NodeId target,

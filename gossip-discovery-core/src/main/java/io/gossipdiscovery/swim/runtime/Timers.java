@@ -13,10 +13,15 @@ public final class Timers {
     /** The result of {@link #nextDeadlineNanos} if no timer is set. */
     public static final long NO_DEADLINE = Long.MAX_VALUE;
 
-    /** A time before all others, for things that have not happened yet. */
+    /**
+     * Initial value for timestamps such as "time of the last reply". It lies in the distant past.
+     */
     public static final long NEVER = Long.MIN_VALUE / 2;
 
-    /** If a timer fires late, the machine counts as overloaded for this many times the lateness. */
+    /**
+     * After a timer fires late, the machine counts as overloaded for its delay multiplied by this
+     * factor.
+     */
     private static final int BUSY_FACTOR = 10;
 
     private final TreeMap<Timer, Runnable> timers = new TreeMap<>();
@@ -24,12 +29,16 @@ public final class Timers {
     private long nowNanos;
     private long busyUntilNanos;
 
-    /** The caller's monotonic clock minus {@link #now}. Grows with each process pause. */
+    /**
+     * Subtracted from a clock reading to get {@link #now}: the start time plus all process pauses.
+     */
     private long offsetNanos;
 
     private long startedNanos;
 
-    /** Sets the reading of the caller's monotonic clock that counts as time 0. */
+    /**
+     * Starts {@link #now} at 0. The argument is the current time, as from {@link System#nanoTime}.
+     */
     public void start(long clockNanos) {
         offsetNanos = clockNanos;
         startedNanos = clockNanos;
@@ -40,7 +49,7 @@ public final class Timers {
         return nowNanos;
     }
 
-    /** Nanoseconds since the start, including the time in which the process was paused. */
+    /** Nanoseconds since the node started, including the time in which the process was paused. */
     public long elapsedNanos() {
         return nowNanos + offsetNanos - startedNanos;
     }

@@ -1,4 +1,4 @@
-/** What every part of the protocol needs: time, output, events and rate limits. */
+/** What every part of the protocol needs: timers, sending of packets, listeners and rate limits. */
 @NullMarked
 package io.gossipdiscovery.swim.runtime;
 

@@ -10,16 +10,15 @@ import io.gossipdiscovery.swim.runtime.Timers.Timer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when to sync the member list after this node joins, or while many nodes start.
+ * Completes the member list after this node joins, or while many nodes start.
  *
- * <p>Seeds learn of new members first, so this node periodically pings a seed for the hash of its
- * member list. While many nodes start, it waits for a stable hash to avoid repeated syncs.
+ * <p>This node periodically asks a seed for the hash of the seed's member list. A different hash
+ * triggers a sync. While many nodes start, the sync waits until the hash stops changing.
  */
 final class CatchUp {
     /**
-     * After joining, this node pings a seed repeatedly to check whether their member lists match.
-     * This is the number of pings per sync interval; clusters above {@link #SMALL_CLUSTER} use
-     * fewer.
+     * How often a new node compares its member list with a seed's, per {@code sync.interval}. Large
+     * clusters compare less often, to limit the seed's load.
      */
     private static final int ROUNDS_PER_INTERVAL = 8;
 
@@ -92,9 +91,9 @@ final class CatchUp {
     }
 
     /**
-     * Handles the hash of a peer's member list, and returns whether to sync with that peer now.
-     * That is the case if it is the peer just pinged and its list differs from this node's. While
-     * many nodes are starting, the sync is postponed a few times if the hash keeps changing.
+     * Returns whether to sync with a peer that has sent the hash of its member list. True if this
+     * class asked for the hash and it differs from this node's. While many nodes start, a hash that
+     * is still changing is ignored a few times.
      */
     boolean hashReceived(NodeId node, long viewHash) {
         boolean areEqual = viewHash == members.viewHash();

@@ -40,8 +40,8 @@ record Difference(int bucket, List<MemberState> members, boolean isWholeBucket) 
     }
 
     /**
-     * Finds how many of the members another node already knows, by hashing ever longer prefixes of
-     * the list until the hash equals the other node's.
+     * Finds how many of the members another node already knows. Usually it lacks only the newest
+     * ones, so this method looks for a prefix of the list that has the other node's hash.
      *
      * @param members a group of members, oldest first
      * @param otherHash the other node's hash of the same group

@@ -27,9 +27,8 @@ public final class Joiner {
     static final int MAX_ADDRESSES_PER_ROUND = 16;
 
     /**
-     * Each node periodically pings lost peers in case they are reachable again. To limit that
-     * traffic in a large cluster, the pause grows by one rejoin interval for each group of this
-     * many members.
+     * The pause between pings to dead members is multiplied by 1 + cluster size / this number. That
+     * limits the traffic in a large cluster.
      */
     private static final int MEMBERS_PER_INTERVAL = 32;
 
@@ -74,7 +73,10 @@ public final class Joiner {
         }
     }
 
-    /** Resumes the search for lost peers when a member dies, leaves or is forgotten. */
+    /**
+     * Restarts the periodic pings to missing seeds and dead members when a member dies, leaves or
+     * is forgotten. The pings pause while nobody is missing.
+     */
     public void memberChanged(MemberChange change) {
         Member after = change.after();
         if (!round.isSet() && (after == null || !after.status().isLive())) {

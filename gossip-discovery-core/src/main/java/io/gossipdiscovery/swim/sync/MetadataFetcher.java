@@ -48,10 +48,10 @@ final class MetadataFetcher {
     }
 
     /**
-     * Requests metadata that a packet mentions only by version number and that this node lacks. The
-     * request goes to the packet's sender.
+     * Asks the sender of a packet for the metadata that this node lacks, for all members whose
+     * metadata the packet mentions only by version number.
      *
-     * @param isUdpOnly whether to avoid TCP, which limits the request to fewer members
+     * @param isUdpOnly if true, asks only for as many members as fit into a UDP request
      */
     void fetch(Packet packet, boolean isUdpOnly) {
         List<NodeId> missing = new ArrayList<>();

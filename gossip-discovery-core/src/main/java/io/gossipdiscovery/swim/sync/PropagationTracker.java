@@ -112,8 +112,10 @@ public final class PropagationTracker {
     }
 
     /**
-     * Records which version of this node's metadata a member has. The member list hash covers all
-     * versions, so an equal hash proves that the member has the latest one.
+     * Records which version of this node's metadata a member has.
+     *
+     * @param viewHash hash of that member's member list. If it equals this node's hash, the member
+     *     has the latest version
      */
     public void heldVersionReceived(NodeId member, long version, long viewHash) {
         boolean isEqualView = viewHash == members.viewHash();
@@ -228,8 +230,8 @@ public final class PropagationTracker {
         }
 
         /**
-         * Returns the version of this node's metadata that the caller wants members to have. If
-         * that change was undone before it was sent, returns the current version.
+         * Returns the metadata version that members must have for this wait to end. Never exceeds
+         * this node's latest version, because a delayed update may have been withdrawn.
          */
         private long neededVersion() {
             return Math.min(version, membership.localMember().latestVersion());
@@ -237,8 +239,7 @@ public final class PropagationTracker {
     }
 
     /**
-     * Tracks which version of this node's metadata one member has, and how often and when the
-     * member was pinged to find that out.
+     * One member's progress: which metadata version it has confirmed, and how often it was asked.
      */
     private static final class Holder {
         private long version;

@@ -100,7 +100,9 @@ public final class ReaderAnswer {
         return nanos == Timers.NEVER ? null : Duration.ofNanos(context.now() - nanos);
     }
 
-    /** Begins a packet in a new buffer, because the earlier packets are not sent yet. */
+    /**
+     * Begins a packet in its own buffer, because all packets of an answer are returned together.
+     */
     private PacketWriter begin(Message message) {
         PacketWriter packet =
                 new PacketWriter(context.config().cluster(), WireFormat.MAX_TCP_BYTES);

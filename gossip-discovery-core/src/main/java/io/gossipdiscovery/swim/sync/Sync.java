@@ -126,9 +126,8 @@ public final class Sync {
     }
 
     /**
-     * While this node or many others are joining, sends changes of this node's metadata directly to
-     * the node that it last synced with. That is usually the seed, from which new nodes fetch their
-     * data.
+     * Sends this node's changed metadata directly to its last sync partner, usually a seed. Does so
+     * only while nodes are joining, because new nodes get their member list from that seed.
      */
     public void memberChanged(MemberChange change) {
         boolean isOwnMetadata =

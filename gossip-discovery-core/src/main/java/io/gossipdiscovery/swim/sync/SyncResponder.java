@@ -147,7 +147,7 @@ final class SyncResponder {
      * The contents of one packet of a sync reply. A sync compares members in groups, called
      * buckets.
      *
-     * @param wholeBuckets the buckets for which {@code rumors} describes every member
+     * @param wholeBuckets the buckets that this packet contains completely
      */
     private record Part(BitSet wholeBuckets, List<byte[]> rumors) {}
 

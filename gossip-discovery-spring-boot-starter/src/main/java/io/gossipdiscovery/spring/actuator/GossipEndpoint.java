@@ -44,7 +44,7 @@ public final class GossipEndpoint {
         this.ejection = ejection;
     }
 
-    /** Returns the page for browsers. Its script calls the other operations. */
+    /** Returns the HTML page that shows the services, members and recent events of the cluster. */
     @ReadOperation(produces = "text/html;charset=UTF-8")
     public String page() {
         return ClusterPage.html();

@@ -103,7 +103,8 @@ public record GossipReport(
      *
      * @param at when the event happened; if it has a duration ({@code millis}), when it ended
      * @param member name of the affected member; null if the entry is about this node
-     * @param published for the kind PUBLISHED, the name of the event that an application sent
+     * @param published if {@code kind} is PUBLISHED, the name of the message that an application
+     *     sent
      */
     public record EventReport(
             Instant at,

@@ -105,7 +105,10 @@ public record SelfReport(
         }
     }
 
-    /** Per-minute statistics for the last hour, oldest first. See {@link Minute}. */
+    /**
+     * Data for the charts of the last hour. Each array has one value per minute, oldest first.
+     * {@link Minute} describes the values.
+     */
     public record Minutes(
             long[] localHealth,
             long[] roundTripMicros,

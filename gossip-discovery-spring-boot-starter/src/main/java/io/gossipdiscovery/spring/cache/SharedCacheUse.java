@@ -66,8 +66,8 @@ final class SharedCacheUse implements Cache {
     }
 
     /**
-     * Stores a value. If the calling method did not read the cache first, as with
-     * {@code @CachePut}, the value has changed. Other instances are then told to evict their copy.
+     * Stores a value. After a cache miss, this only fills the local cache. A put without a prior
+     * read, as by {@code @CachePut}, is an update, so other instances evict their copy.
      */
     @Override
     public void put(Object key, @Nullable Object value) {

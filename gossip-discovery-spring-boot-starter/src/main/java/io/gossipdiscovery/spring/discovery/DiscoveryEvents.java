@@ -44,7 +44,11 @@ public final class DiscoveryEvents implements SmartLifecycle {
     private Map<String, List<ServiceInstance>> services = Map.of();
     private long heartbeats;
 
-    /** Creates a publisher for the instances that all filters accept. */
+    /**
+     * Creates the bean that publishes cluster changes as Spring events.
+     *
+     * @param filters an instance appears in events only if all filters accept it
+     */
     public DiscoveryEvents(
             GossipNode node, ApplicationEventPublisher publisher, List<InstanceFilter> filters) {
         this.node = node;

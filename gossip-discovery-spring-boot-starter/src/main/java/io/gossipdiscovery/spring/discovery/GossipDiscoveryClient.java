@@ -21,10 +21,7 @@ import java.util.stream.Stream;
  * Service names are not case-sensitive.
  */
 public final class GossipDiscoveryClient implements DiscoveryClient {
-    /**
-     * Limits stale cache entries: with more than this many for vanished services, the cache is
-     * cleared.
-     */
+    /** The cache is cleared once it holds more than this many services that no longer exist. */
     private static final int MAX_OUTDATED = 64;
 
     private static final Logger log = LoggerFactory.getLogger(GossipDiscoveryClient.class);

@@ -90,7 +90,9 @@ public final class GossipEvents {
                 .thenApply(answers -> read(answers, answer));
     }
 
-    /** Subscribes to the events and questions of other applications. */
+    /**
+     * Starts passing events to Spring's listeners, and requests to {@link QuestionHandler} beans.
+     */
     public List<Subscription> subscribe(Messaging messaging) {
         List<Subscription> subscriptions = new ArrayList<>();
         for (Class<?> type : types) {
@@ -128,7 +130,7 @@ public final class GossipEvents {
     }
 
     /**
-     * The answers to a request (a question) that was sent to the applications of the cluster.
+     * The answers that {@link GossipEvents#ask} has collected from the applications of the cluster.
      *
      * @param answers the answer of each node that replied
      * @param missing members that did not answer in time, or whose handler failed

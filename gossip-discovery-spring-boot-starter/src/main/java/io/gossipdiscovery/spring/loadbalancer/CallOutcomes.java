@@ -80,8 +80,8 @@ public final class CallOutcomes implements LoadBalancerLifecycle<Object, Object,
     }
 
     /**
-     * Returns whether another call to the instance succeeded since this request started. If so, the
-     * instance is reachable, and the failure may be caused by local overload.
+     * Returns whether another call to the instance has succeeded since this failed request started.
+     * If so, the instance is reachable, and this application may just be overloaded.
      */
     private boolean hasAnswered(ServiceInstance called, Request<Object> request) {
         return request.getContext() instanceof TimedRequestContext context

@@ -95,8 +95,8 @@ public final class ConfigMapping {
     }
 
     /**
-     * Returns loopback addresses with all default ports, so that applications on this machine find
-     * each other. Returns none if this node does not listen on loopback.
+     * Returns one loopback seed for each port from 7946 to 7955, so that applications on this
+     * machine find each other. Returns none if this node does not listen on loopback.
      */
     private static List<String> defaultSeeds(GossipDiscoveryProperties properties) {
         Address bound = BindMapping.bound(properties);

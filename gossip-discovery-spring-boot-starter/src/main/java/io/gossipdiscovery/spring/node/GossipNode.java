@@ -33,7 +33,9 @@ import java.util.stream.Stream;
  * beans and stops after them. Thread-safe. Reading takes no lock.
  */
 public final class GossipNode implements SmartLifecycle, AutoCloseable {
-    /** Lifecycle phase in which the node starts first and stops last. */
+    /**
+     * A very low lifecycle phase, so that the node starts before other beans and stops after them.
+     */
     public static final int PHASE = Integer.MIN_VALUE + 1024;
 
     private static final Logger log = LoggerFactory.getLogger(GossipNode.class);

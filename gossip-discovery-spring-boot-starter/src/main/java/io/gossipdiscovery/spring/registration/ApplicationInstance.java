@@ -35,9 +35,10 @@ public final class ApplicationInstance {
     private ApplicationInstance() {}
 
     /**
-     * Creates the instance. Its port is 0 if {@code registration.port} is not set.
+     * Creates the service instance that this application registers. Its port is 0 if {@code
+     * registration.port} is not set.
      *
-     * @throws InvalidGossipPropertyException if callers could not use the service name or the host
+     * @throws InvalidGossipPropertyException if the service name or the host is not valid in a URL
      */
     public static Instance create(
             GossipDiscoveryProperties properties, GossipConfig config, Environment environment) {

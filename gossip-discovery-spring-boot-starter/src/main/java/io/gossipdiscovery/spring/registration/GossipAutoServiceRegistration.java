@@ -126,7 +126,10 @@ public final class GossipAutoServiceRegistration
         return before;
     }
 
-    /** Sets the status from the health check. Callers see it only if the application is ready. */
+    /**
+     * Sets the result of the health check. It becomes the registered status once the application is
+     * ready.
+     */
     public synchronized void setHealth(InstanceStatus health) {
         this.health = health;
         statusChanged();

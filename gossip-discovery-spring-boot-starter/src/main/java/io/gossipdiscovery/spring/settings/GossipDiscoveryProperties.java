@@ -253,8 +253,8 @@ public record GossipDiscoveryProperties(
      *     shortest timeout, 'suspicion.minimum', applies. Small clusters need fewer. Default is 3.
      * @param frozenTimeout Time until a member that accepts connections but does not reply, such as
      *     a paused process, is declared dead. Callers avoid it meanwhile. Default is 30 s.
-     * @param isolationTimeout How long a node stops declaring members dead when none of them
-     *     replies, since its own network may have failed. Default is 5 min.
+     * @param isolationTimeout If no member replies, a node assumes that its own network has failed.
+     *     It then declares no member dead for up to this long. Default is 5 min.
      * @param flapLimit Number of comebacks, each within a minute of the previous one, after which
      *     callers avoid a member. A comeback is a return after being declared dead, or a restart
      *     without leaving the cluster. 0 turns this off. Default is 3.
