@@ -26,9 +26,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * one is ready.
  */
 class GatewayRestartTest {
-    private static final List<String> SERVICES = List.of("cart", "shop");
+    private static final List<String> SERVICES =
+            List.of(System.getProperty("restart.services", "cart,shop").split(","));
     private static final int INSTANCES = 2;
-    private static final int ROUNDS = 1;
+    private static final int ROUNDS = Integer.getInteger("restart.rounds", 1);
 
     private final Applications applications = new Applications();
 
@@ -80,13 +81,15 @@ class GatewayRestartTest {
     private static List<String> callUntil(AtomicBoolean isOver, String gateway)
             throws IOException, InterruptedException {
         List<String> failures = new ArrayList<>();
-        for (int i = 0; !isOver.get(); i++) {
-            String service = SERVICES.get(i % SERVICES.size());
+        int calls = 0;
+        while (!isOver.get()) {
+            String service = SERVICES.get(calls++ % SERVICES.size());
             int status = call(gateway, service);
             if (status != 200) {
                 failures.add(service + " " + status);
             }
         }
+        System.out.println(failures.size() + " of " + calls + " calls failed");
         return failures;
     }
 
