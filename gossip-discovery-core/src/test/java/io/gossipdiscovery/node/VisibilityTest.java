@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.config.ProbeConfig;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.Visibility;
@@ -82,13 +83,20 @@ class VisibilityTest {
 
     @Test
     void closeEndsAllWaits() {
-        GossipDiscovery[] all = three();
-        all[0].close();
-        all[1].register(instance("cart", "1"));
-        CompletableFuture<Visibility> wait = all[1].awaitVisible(1, LONG);
-        all[1].close();
+        GossipDiscovery gone = nodes.at("127.0.0.1");
+        // With such slow probes, the closed node stays a member, so the wait cannot end by itself.
+        ProbeConfig slow = new ProbeConfig(LONG, LONG.dividedBy(2), 2, 0, 1, 0);
+        GossipDiscovery node =
+                nodes.start(
+                        "127.0.0.2",
+                        config -> config.seeds(gone.self().address().toString()).probe(slow));
+        awaitAllKnown(gone, node);
+        gone.close();
+        node.register(instance("cart", "1"));
+        CompletableFuture<Visibility> wait = node.awaitVisible(1, LONG);
+        node.close();
         assertThatThrownBy(wait::join).hasCauseInstanceOf(CancellationException.class);
-        assertThatThrownBy(() -> all[1].drain(LONG).join())
+        assertThatThrownBy(() -> node.drain(LONG).join())
                 .hasCauseInstanceOf(CancellationException.class);
     }
 

@@ -18,6 +18,7 @@ import io.gossipdiscovery.swim.message.Rumor;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
@@ -28,7 +29,7 @@ class ClusterMetadataLimitTest {
     /** Together, this number of members exceeds the limit. */
     private static final int TOO_MANY = 400;
 
-    private static final byte[] LARGE = encodeLargeMetadata();
+    private static final byte[] LARGE = encodeLargeMetadata(Map.of());
 
     private final TestNode node = TestNode.withMembers(A);
 
@@ -74,6 +75,19 @@ class ClusterMetadataLimitTest {
         assertThat(node.rejections).hasSize(refused);
     }
 
+    @Test
+    void metadataOfAMemberThatLeftCannotExceedTheLimit() {
+        receiveLargeMetadata();
+        node.receive(A, new Rumor.Left(large(1), 1, 0));
+        node.rejections.clear();
+        byte[] twiceAsLarge =
+                encodeLargeMetadata(Map.of("a", "", "b", "", "c", "", "d", "", "e", ""));
+
+        node.receiveByTcp(A, new Message.Gossip(), new Rumor.Metadata(large(1), 2, twiceAsLarge));
+
+        assertThat(node.rejections).containsExactly(Rejection.METADATA_LIMIT);
+    }
+
     private void receiveLargeMetadata() {
         for (int i = 1; i <= TOO_MANY; i++) {
             node.receiveByTcp(A, new Message.Gossip(), largeMetadata(large(i)));
@@ -95,11 +109,13 @@ class ClusterMetadataLimitTest {
         return new Rumor.Metadata(owner, 1, LARGE);
     }
 
-    /** Returns metadata that needs far more memory than its 4 kB: it has 256 tiny instances. */
-    private static byte[] encodeLargeMetadata() {
+    /**
+     * Returns metadata that needs far more memory than its encoded size: it has 256 tiny instances.
+     */
+    private static byte[] encodeLargeMetadata(Map<String, String> entries) {
         List<Instance> instances =
                 IntStream.range(0, Limits.INSTANCES)
-                        .mapToObj(i -> Instance.of("s", "" + i, "h", 1))
+                        .mapToObj(i -> Instance.of("s", "" + i, "h", 1).withMetadata(entries))
                         .toList();
         return MetadataCodec.encode(new NodeMetadata(1, new TreeMap<>(), instances));
     }

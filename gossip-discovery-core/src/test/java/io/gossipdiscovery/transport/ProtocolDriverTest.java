@@ -28,6 +28,7 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -133,6 +134,19 @@ class ProtocolDriverTest implements ProtocolDriver.Owner, SwimListener, Outbox {
         pause.countDown();
         Await.until("a seed is asked again", () -> events.contains("sent"));
         assertThat(events.indexOf("sent")).as("packets read before").isEqualTo(204);
+    }
+
+    /** The end of a turn sends what is queued, such as the reply to a packet with a wrong key. */
+    @Test
+    void aRejectedPacketEndsATurn() {
+        CompletableFuture<Integer> ended = new CompletableFuture<>();
+        eventLoop.execute(
+                () -> {
+                    int before = turns.get();
+                    driver.packetRejected(Address.parse("127.0.0.9:1"), Rejection.UNKNOWN_KEY);
+                    eventLoop.execute(() -> ended.complete(turns.get() - before));
+                });
+        assertThat(ended.join()).isPositive();
     }
 
     @Test
