@@ -10,22 +10,15 @@ import io.gossipdiscovery.config.SecurityConfig;
 import io.gossipdiscovery.config.SecurityMode;
 import io.gossipdiscovery.encryption.EncryptionKey;
 import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.transport.EventLoopThread;
 import io.gossipdiscovery.transport.Transport;
 
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 
 /** Validates a node's bind address and advertised address, and opens its port. */
 final class BindAddress {
-    /** Maximum number of attempts to find a port that is free for both TCP and UDP. */
-    private static final int ANY_PORT_ATTEMPTS = 32;
-
-    /** Opens one port for UDP and TCP. */
-    interface Binder {
-        Transport bind(InetAddress ip, int port) throws IOException;
-    }
 
     private final BindConfig bind;
     private final Address address;
@@ -68,14 +61,12 @@ final class BindAddress {
     }
 
     /** Opens the first port in the configured range that is free for both UDP and TCP. */
-    Transport bind(Binder binder) {
-        boolean isAny = bind.firstPort() == 0;
-        int ports = isAny ? ANY_PORT_ATTEMPTS : bind.lastPort() - bind.firstPort() + 1;
-        for (int i = 1; ; i++) {
+    Transport bind(Network network, EventLoopThread eventLoop) {
+        for (int port = bind.firstPort(); ; port++) {
             try {
-                return binder.bind(address.inet(), isAny ? 0 : bind.firstPort() + i - 1);
+                return network.bind(eventLoop, address.inet(), port);
             } catch (IOException e) {
-                if (i == ports) {
+                if (port == 0 || port == bind.lastPort()) {
                     throw notBound(e);
                 }
             }

@@ -19,7 +19,8 @@ public interface Network {
      *
      * @param eventLoop the event loop of the node
      * @param port 0 to use any free port
-     * @throws IOException if the port cannot be opened; the node then tries another one
+     * @throws IOException if the port cannot be opened; the node then tries the next one of its
+     *     range
      */
     Transport bind(EventLoopThread eventLoop, InetAddress ip, int port) throws IOException;
 

@@ -84,7 +84,6 @@ public final class Node implements ProtocolDriver.Owner {
 
     private final AtomicBoolean isLeaving = new AtomicBoolean();
     private final AtomicBoolean isClosing = new AtomicBoolean();
-    private final AtomicBoolean hasFailed = new AtomicBoolean();
     private final CompletableFuture<Void> started = new CompletableFuture<>();
     private final CompletableFuture<Void> joined = new CompletableFuture<>();
     private final CompletableFuture<Void> leaveSent = new CompletableFuture<>();
@@ -135,7 +134,7 @@ public final class Node implements ProtocolDriver.Owner {
         BindAddress bind = new BindAddress(config);
         EventLoopThread eventLoop = EventLoopThread.open();
         try {
-            Transport transport = bind.bind((ip, port) -> network.bind(eventLoop, ip, port));
+            Transport transport = bind.bind(network, eventLoop);
             eventLoop.rename("gossip-" + transport.port());
             Address address = bind.advertised(transport.port());
             Node node = new Node(config, seeds, address, eventLoop, transport, listeners);
@@ -148,6 +147,7 @@ public final class Node implements ProtocolDriver.Owner {
     }
 
     private void begin(BindAddress bind) {
+        eventLoop.firstFailure().thenAcceptAsync(Node::logFailure, threads::log);
         driver.start();
         await(started);
         peerSearch.start(
@@ -337,15 +337,13 @@ public final class Node implements ProtocolDriver.Owner {
 
     @Override
     public void failed(Throwable e) {
-        eventLoop.counters().add(Counters.Count.FAILURES, 1);
-        if (hasFailed.compareAndSet(false, true)) {
-            threads.log(
-                    () ->
-                            log.error(
-                                    "Skipped an event because its handler failed. Further"
-                                            + " failures are only counted",
-                                    e));
-        }
+        eventLoop.failed(e);
+    }
+
+    private static void logFailure(Throwable e) {
+        log.error(
+                "Skipped an event because its handler failed. Further failures are only counted",
+                e);
     }
 
     /**

@@ -13,6 +13,7 @@ import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
@@ -36,6 +37,7 @@ public final class EventLoopThread implements Executor, AutoCloseable {
     private final SingleThreadIoEventLoop loop;
     private final Set<LoopSocket<?>> openSockets = ConcurrentHashMap.newKeySet();
     private final Counters counters = new Counters();
+    private final CompletableFuture<Throwable> firstFailure = new CompletableFuture<>();
     private volatile @Nullable Thread thread;
 
     /**
@@ -80,6 +82,17 @@ public final class EventLoopThread implements Executor, AutoCloseable {
 
     public Counters counters() {
         return counters;
+    }
+
+    /** Counts an unexpected exception. Called on the event loop. */
+    public void failed(Throwable e) {
+        counters.add(Counters.Count.FAILURES, 1);
+        firstFailure.complete(e);
+    }
+
+    /** Returns a future for the first exception that is passed to {@link #failed}. */
+    public CompletableFuture<Throwable> firstFailure() {
+        return firstFailure;
     }
 
     /** Returns the CPU time that this thread has used, or zero if the JVM does not measure it. */

@@ -1,6 +1,5 @@
 package io.gossipdiscovery.transport;
 
-import io.gossipdiscovery.transport.Counters.Count;
 import io.netty.channel.IoEvent;
 import io.netty.channel.IoRegistration;
 import io.netty.channel.nio.NioIoHandle;
@@ -96,7 +95,7 @@ abstract class LoopSocket<S extends SelectableChannel> implements NioIoHandle {
         } catch (Throwable e) { // an Error would end the event loop
             log.debug("A socket failed", e);
             if (!(e instanceof IOException || e instanceof UnsupportedAddressTypeException)) {
-                eventLoop.counters().add(Count.FAILURES, 1);
+                eventLoop.failed(e);
             }
             if (!isClosed) {
                 onFailure(e);

@@ -147,7 +147,7 @@ public final class ProtocolDriver implements TransportListener {
 
     @Override
     public void packetRejected(Address from, Rejection reason) {
-        listeners.notify(l -> l.packetRejected(from, reason));
+        handle(now -> listeners.notify(l -> l.packetRejected(from, reason)));
     }
 
     private void handle(LongConsumer input) {

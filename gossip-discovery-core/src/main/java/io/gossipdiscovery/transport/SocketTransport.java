@@ -9,6 +9,9 @@ import java.nio.channels.UnsupportedAddressTypeException;
 
 /** Sends and receives packets over the real network, with one port number for UDP and TCP. */
 public final class SocketTransport implements Transport {
+    /** Maximum number of attempts to find a port that is free for both TCP and UDP. */
+    private static final int ANY_PORT_ATTEMPTS = 32;
+
     private final UdpSocket udp;
     private final TcpTransport tcp;
     private final OutboundConnections outbound;
@@ -23,22 +26,25 @@ public final class SocketTransport implements Transport {
     /**
      * Opens a port for TCP and UDP.
      *
-     * @param port 0 for any port that is free for TCP. If UDP cannot use the same port, this method
-     *     throws an exception, and another call may succeed
+     * @param port 0 for any port that is free for both
      * @throws IOException if the port is not free for both; then neither is open
      */
     public static SocketTransport bind(
             EventLoopThread eventLoop, InetAddress ip, int port, TcpLimits limits)
             throws IOException {
-        SocketTransport transport = new SocketTransport(eventLoop, ip, limits);
-        try {
-            transport.port = transport.tcp.bind(ip, port);
-            transport.udp.bind(ip, transport.port);
-            return transport;
-        } catch (IOException | UnsupportedAddressTypeException e) {
-            transport.tcp.close();
-            transport.udp.close();
-            throw e instanceof IOException cause ? cause : new IOException(e);
+        for (int attempt = 1; ; attempt++) {
+            SocketTransport transport = new SocketTransport(eventLoop, ip, limits);
+            try {
+                transport.port = transport.tcp.bind(ip, port);
+                transport.udp.bind(ip, transport.port);
+                return transport;
+            } catch (IOException | UnsupportedAddressTypeException e) {
+                transport.tcp.close();
+                transport.udp.close();
+                if (port != 0 || attempt == ANY_PORT_ATTEMPTS) {
+                    throw e instanceof IOException cause ? cause : new IOException(e);
+                }
+            }
         }
     }
 

@@ -191,6 +191,7 @@ class TransportTest {
             Await.until("the other packet arrives", () -> one.arrivals.size() == 1);
         }
         assertThat(one.count("failures")).isEqualTo(2);
+        assertThat(one.eventLoop.firstFailure().getNow(null)).isInstanceOf(OutOfMemoryError.class);
     }
 
     @Test

@@ -70,12 +70,16 @@ final class MetadataLimit {
      * short, first frees the large metadata of DEAD and LEFT members.
      */
     boolean hasRoom(MemberState member, int countedBytes) {
-        int moreBytes = countedBytes - member.countedMetadataBytes();
-        if (moreBytes <= 0 || moreBytes <= freeBytes()) {
+        if (fits(member, countedBytes)) {
             return true;
         }
         dropMetadataOfDeadMembers();
-        return moreBytes <= freeBytes();
+        return fits(member, countedBytes);
+    }
+
+    private boolean fits(MemberState member, int countedBytes) {
+        int moreBytes = countedBytes - member.countedMetadataBytes();
+        return moreBytes <= 0 || moreBytes <= freeBytes();
     }
 
     private long freeBytes() {
