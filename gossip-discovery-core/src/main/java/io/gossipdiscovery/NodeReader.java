@@ -19,11 +19,11 @@ import io.gossipdiscovery.swim.message.PacketWriter;
 import io.gossipdiscovery.swim.message.Rumor;
 import io.gossipdiscovery.swim.message.TransportKind;
 import io.gossipdiscovery.swim.message.WireFormat;
+import io.gossipdiscovery.transport.Frame;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -50,10 +50,8 @@ import java.util.Optional;
  * answer within some seconds.
  */
 public final class NodeReader {
-    private static final int REQUEST_PREAMBLE = 0x47445631; // GDV1
-    private static final int ANSWER_PREAMBLE = 0x47445331; // GDS1
+
     private static final int TIMEOUT_MILLIS = 2_000;
-    private static final int MAX_ANSWER_BYTES = WireFormat.MAX_TCP_BYTES + PacketCipher.ADDED_BYTES;
 
     private final String cluster;
     private final Seeds seeds;
@@ -161,17 +159,13 @@ public final class NodeReader {
         synchronized (cipher) {
             request = cipher.encrypt(TransportKind.TCP, writer.finish());
         }
-        DataOutputStream out = new DataOutputStream(socket.getOutputStream());
-        out.writeInt(REQUEST_PREAMBLE);
-        out.writeInt(request.remaining());
-        out.write(request.array(), 0, request.remaining());
-        out.flush();
+        socket.getOutputStream().write(Frame.of(Frame.READER_PREAMBLE, request).array());
     }
 
     private Packet readPacket(DataInputStream in, Address from) throws IOException {
         int preamble = in.readInt();
         int length = in.readInt();
-        if (preamble != ANSWER_PREAMBLE || length < 0 || length > MAX_ANSWER_BYTES) {
+        if (preamble != Frame.PREAMBLE || length < 0 || length > Frame.MAX_BYTES) {
             throw new IOException("it is no gossip node");
         }
         ByteBuffer packet = ByteBuffer.wrap(in.readNBytes(length));

@@ -6,11 +6,11 @@ import io.gossipdiscovery.swim.message.PacketPrefix;
 import io.gossipdiscovery.swim.message.Rejection;
 import io.gossipdiscovery.swim.message.TransportKind;
 import io.gossipdiscovery.swim.message.WireFormat;
+import io.gossipdiscovery.swim.runtime.LruMap;
 
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 
@@ -47,18 +47,24 @@ public final class PacketCipher {
     private static final int NONCE_BYTES = 12;
     private static final int TAG_BYTES = 12;
 
+    /**
+     * Maximum number of remembered senders. Beyond it, the one that was silent longest is
+     * forgotten, and replays of its old packets are no longer detected.
+     */
+    private static final int MAX_SENDERS = 1 << 17;
+
     private final PacketPrefix prefix;
     private final RandomGenerator random;
 
     /** Packet numbers already received, by the sender's session id. Used to reject replays. */
-    private final Map<Long, ReplayWindow> sessions = new RecentEntries<>();
+    private final Map<Long, ReplayWindow> sessions = new LruMap<>(MAX_SENDERS);
 
     /**
      * For each peer, the id of the key at the end of its configured key list, as stated in its
      * packets. During a key rotation, this shows which peers do not have the updated list yet.
      */
     private final Map<Address, Integer> lastKeys =
-            Collections.synchronizedMap(new RecentEntries<>());
+            Collections.synchronizedMap(new LruMap<>(MAX_SENDERS));
 
     private final Cipher encryption = cipher();
     private final Cipher decryption = cipher();
@@ -233,26 +239,6 @@ public final class PacketCipher {
             return Cipher.getInstance("AES/GCM/NoPadding");
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("Every JDK has AES/GCM/NoPadding", e);
-        }
-    }
-
-    /** An LRU map with at most {@link #CAPACITY} entries. */
-    private static final class RecentEntries<K, V> extends LinkedHashMap<K, V> {
-        private static final long serialVersionUID = 1L;
-
-        /**
-         * Maximum number of remembered senders. Beyond it, the one that was silent longest is
-         * forgotten, and replays of its old packets are no longer detected.
-         */
-        private static final int CAPACITY = 1 << 17;
-
-        RecentEntries() {
-            super(16, 0.75f, true);
-        }
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<K, V> eldest) {
-            return size() > CAPACITY;
         }
     }
 }

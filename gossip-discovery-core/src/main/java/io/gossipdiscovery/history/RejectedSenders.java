@@ -3,11 +3,11 @@ package io.gossipdiscovery.history;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeActivity.RejectedSender;
 import io.gossipdiscovery.swim.message.Rejection;
+import io.gossipdiscovery.swim.runtime.LruMap;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -28,7 +28,7 @@ final class RejectedSenders {
                     Rejection.EMPTY,
                     Rejection.UNKNOWN_MEMBER);
 
-    private final Map<Sender, RejectedSender> senders = new LinkedHashMap<>();
+    private final Map<Sender, RejectedSender> senders = new LruMap<>(MAX_SENDERS);
 
     /** Returns the senders rejected in the last ten minutes, most recent last. */
     List<RejectedSender> list(Instant now) {
@@ -41,13 +41,10 @@ final class RejectedSenders {
             return;
         }
         Sender sender = new Sender(from.withPort(1), reason);
-        RejectedSender last = senders.remove(sender); // reinserted below as the newest entry
+        RejectedSender last = senders.get(sender);
         long packets = last == null ? 1 : last.packets() + 1;
         String host = last == null ? from.host() : last.from();
         senders.put(sender, new RejectedSender(host, reason.name(), packets, now));
-        if (senders.size() > MAX_SENDERS) {
-            senders.remove(senders.keySet().iterator().next());
-        }
     }
 
     /**

@@ -50,7 +50,7 @@ import java.util.function.Consumer;
  * <p>If {@link #close} is already in progress, a second call waits for it to finish. Calls from the
  * node's own threads do not wait.
  */
-public final class Node implements ProtocolDriver.Owner {
+public final class Node implements ProtocolDriver.Owner, SwimListener {
     private static final Logger log = LoggerFactory.getLogger(Node.class);
 
     /** Wall clock for the start time in the node's id and for history timestamps. */
@@ -73,7 +73,7 @@ public final class Node implements ProtocolDriver.Owner {
     private final History history;
     private final Warnings warnings;
     private final PeerSearch peerSearch;
-    private final List<SwimListener> listeners;
+    private final List<SwimListener> listeners = new ArrayList<>();
     private final Swim swim;
     private final ProtocolDriver driver;
     private final LocalServices services;
@@ -111,22 +111,18 @@ public final class Node implements ProtocolDriver.Owner {
                         self, CLOCK, eventLoop.counters()::bytes, new EventLog(log, threads::log));
         warnings = new Warnings(view, threads);
         peerSearch = new PeerSearch(config, seeds, view, threads, keyWarnings);
-        List<SwimListener> all = new ArrayList<>();
-        all.add(eventLoop.counters());
-        all.add(view);
-        all.add(history);
-        all.add(warnings);
         messageHandlers = new MessageHandlers(threads.callbacks(), this::answer);
-        all.add(messageHandlers);
-        all.add(new Completions());
-        all.addAll(listeners);
-        this.listeners = List.copyOf(all);
+
         Random protocolRandom = new Random(random.nextLong());
         swim = new Swim(self, config, protocolRandom, this.transport, this::notifyListeners);
         driver = new ProtocolDriver(eventLoop, this.transport, swim, this::notifyListeners, this);
         services = new LocalServices(config.labels(), swim, driver, this::isActive);
         waits = new Waits(swim, driver);
         messaging = new Messaging(swim, driver, view, messageHandlers, this::isActive);
+
+        this.listeners.addAll(
+                List.of(counters(), view, history, warnings, messageHandlers, waits, this));
+        this.listeners.addAll(listeners);
     }
 
     public static Node start(
@@ -301,6 +297,16 @@ public final class Node implements ProtocolDriver.Owner {
     }
 
     @Override
+    public void leaveCompleted() {
+        // Flush in a later task, because a flush may call the protocol, which is running now.
+        driver.command(
+                now -> {
+                    transport.flush();
+                    leaveSent.complete(null);
+                });
+    }
+
+    @Override
     public void turnEnded() {
         view.publish(swim);
         if (view.peers() > 0) {
@@ -357,24 +363,6 @@ public final class Node implements ProtocolDriver.Owner {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
             // the caller continues anyway
-        }
-    }
-
-    /** Completes the futures used by {@link #leave} and {@link #awaitVisible}. */
-    private final class Completions implements SwimListener {
-        @Override
-        public void leaveCompleted() {
-            // Flush in a later task, because a flush may call the protocol, which is running now.
-            driver.command(
-                    now -> {
-                        transport.flush();
-                        leaveSent.complete(null);
-                    });
-        }
-
-        @Override
-        public void visibilityReached(long wait, Visibility reached) {
-            waits.visibilityReached(wait, reached);
         }
     }
 }

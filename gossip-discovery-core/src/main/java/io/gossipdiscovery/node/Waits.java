@@ -2,6 +2,7 @@ package io.gossipdiscovery.node;
 
 import io.gossipdiscovery.model.Visibility;
 import io.gossipdiscovery.swim.Swim;
+import io.gossipdiscovery.swim.runtime.SwimListener;
 import io.gossipdiscovery.transport.ProtocolDriver;
 
 import java.time.Duration;
@@ -12,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Tracks the futures of pending {@link Node#awaitVisible} calls. Thread-safe. */
-final class Waits {
+final class Waits implements SwimListener {
     /** Longer timeouts are shortened to one day, so that the deadline cannot overflow. */
     private static final long MAX_TIMEOUT_NANOS = TimeUnit.DAYS.toNanos(1);
 
@@ -42,13 +43,8 @@ final class Waits {
         return wait.whenComplete((reached, e) -> waiting.remove(number));
     }
 
-    /**
-     * Completes the future of a pending {@link Node#awaitVisible} call. Called on the event loop.
-     *
-     * @param number identifies the call
-     * @param reached how many members have received this node's metadata
-     */
-    void visibilityReached(long number, Visibility reached) {
+    @Override
+    public void visibilityReached(long number, Visibility reached) {
         CompletableFuture<Visibility> wait = waiting.get(number);
         if (wait != null) {
             wait.completeAsync(() -> reached); // callbacks must not run on the event loop

@@ -28,16 +28,16 @@ final class InboundConnection extends LoopSocket<SocketChannel> {
         WATCH
     }
 
-    private final TcpTransport transport;
+    private final TcpServer server;
     private final Address from;
     private final Duration timeout;
     private final Queue<ByteBuffer> answer = new ArrayDeque<>();
     private ByteBuffer frame = ByteBuffer.allocate(INITIAL_BYTES);
     private Step step = Step.READ;
 
-    InboundConnection(TcpTransport transport, Address from, Duration timeout) {
-        super(transport.eventLoop);
-        this.transport = transport;
+    InboundConnection(TcpServer server, Address from, Duration timeout) {
+        super(server.eventLoop);
+        this.server = server;
         this.from = from;
         this.timeout = timeout;
     }
@@ -47,30 +47,30 @@ final class InboundConnection extends LoopSocket<SocketChannel> {
         switch (step) {
             case READ -> read();
             case ANSWER -> writeAnswer();
-            case WATCH -> TcpTransport.checkIdle(socket());
+            case WATCH -> checkIdle(socket());
         }
     }
 
     private void read() throws IOException {
-        transport.dataReceived(this);
+        server.dataReceived(this);
         int bytes;
         while ((bytes = socket().read(frame)) > 0) {
-            if (frame.position() < TcpTransport.HEADER_BYTES) {
+            if (frame.position() < Frame.HEADER_BYTES) {
                 continue;
             }
             int preamble = frame.getInt(0);
             int length = frame.getInt(Integer.BYTES);
             boolean isKnown =
-                    preamble == TcpTransport.PREAMBLE
-                            || preamble == TcpTransport.LIFELINE_PREAMBLE
-                            || preamble == TcpTransport.READER_PREAMBLE;
-            if (!isKnown || length < 0 || length > TcpTransport.MAX_BYTES) {
+                    preamble == Frame.PREAMBLE
+                            || preamble == Frame.LIFELINE_PREAMBLE
+                            || preamble == Frame.READER_PREAMBLE;
+            if (!isKnown || length < 0 || length > Frame.MAX_BYTES) {
                 reject(isKnown ? Rejection.OVERSIZED : Rejection.FOREIGN);
                 return;
             }
-            int total = TcpTransport.HEADER_BYTES + length;
+            int total = Frame.HEADER_BYTES + length;
             if (frame.position() >= total) {
-                handlePacket(preamble, frame.slice(TcpTransport.HEADER_BYTES, length));
+                handlePacket(preamble, frame.slice(Frame.HEADER_BYTES, length));
                 return;
             }
             if (!frame.hasRemaining()) {
@@ -87,27 +87,27 @@ final class InboundConnection extends LoopSocket<SocketChannel> {
     }
 
     private void handlePacket(int preamble, ByteBuffer packet) throws IOException {
-        boolean isLifeline = preamble == TcpTransport.LIFELINE_PREAMBLE;
-        if (isLifeline && !transport.acquireLifeline(this)) {
+        boolean isLifeline = preamble == Frame.LIFELINE_PREAMBLE;
+        if (isLifeline && !server.acquireLifeline(this)) {
             reject(Rejection.CAPACITY);
             return;
         }
-        transport.received(packet);
-        if (preamble == TcpTransport.READER_PREAMBLE) {
+        server.received(packet);
+        if (preamble == Frame.READER_PREAMBLE) {
             step = Step.ANSWER;
-            for (ByteBuffer part : transport.listener().viewRequested(from, packet)) {
-                answer.add(TcpTransport.frame(TcpTransport.PREAMBLE, part));
+            for (ByteBuffer part : server.listener().viewRequested(from, packet)) {
+                answer.add(Frame.of(Frame.PREAMBLE, part));
             }
             writeAnswer();
             return;
         }
-        boolean isAccepted = transport.listener().packetReceived(TransportKind.TCP, from, packet);
+        boolean isAccepted = server.listener().packetReceived(TransportKind.TCP, from, packet);
         if (isAccepted && isLifeline) {
             step = Step.WATCH;
             frame = ByteBuffer.allocate(0); // frees the memory
 
             cancelTimeout();
-            TcpTransport.keepAlive(socket());
+            keepAlive(socket());
             waitFor(NioIoOps.READ);
         } else {
             close();
@@ -145,14 +145,14 @@ final class InboundConnection extends LoopSocket<SocketChannel> {
     /** Closes the connection. If its packet was not handled yet, counts the packet as rejected. */
     void reject(Rejection reason) {
         if (isUnfinished()) {
-            transport.listener().packetRejected(from, reason);
+            server.listener().packetRejected(from, reason);
         }
         close();
     }
 
     @Override
     public void close() {
-        transport.release(this);
+        server.release(this);
         super.close();
     }
 }

@@ -5,13 +5,19 @@ import io.netty.channel.IoRegistration;
 import io.netty.channel.nio.NioIoHandle;
 import io.netty.channel.nio.NioIoOps;
 
+import jdk.net.ExtendedSocketOptions;
+
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
+import java.net.StandardSocketOptions;
+import java.nio.ByteBuffer;
 import java.nio.channels.SelectableChannel;
+import java.nio.channels.SocketChannel;
 import java.nio.channels.UnsupportedAddressTypeException;
 import java.time.Duration;
 import java.util.Objects;
@@ -100,6 +106,26 @@ abstract class LoopSocket<S extends SelectableChannel> implements NioIoHandle {
             if (!isClosed) {
                 onFailure(e);
             }
+        }
+    }
+
+    /**
+     * Turns on TCP keepalive: the kernel probes an idle connection. This shows whether the other
+     * machine is still there, and keeps firewalls from dropping the connection.
+     */
+    static void keepAlive(SocketChannel socket) throws IOException {
+        socket.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
+        if (socket.supportedOptions().contains(ExtendedSocketOptions.TCP_KEEPIDLE)) {
+            socket.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, 120); // seconds
+            socket.setOption(ExtendedSocketOptions.TCP_KEEPINTERVAL, 10); // seconds
+            socket.setOption(ExtendedSocketOptions.TCP_KEEPCOUNT, 3);
+        }
+    }
+
+    /** Throws an exception if a connection that must stay idle was closed or has received data. */
+    static void checkIdle(SocketChannel socket) throws IOException {
+        if (socket.read(ByteBuffer.allocate(1)) != 0) {
+            throw new EOFException();
         }
     }
 

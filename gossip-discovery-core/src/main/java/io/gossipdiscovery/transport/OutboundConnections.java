@@ -49,7 +49,7 @@ final class OutboundConnections {
 
     /** Copies the packet, and sends it over a new connection with the next {@link #flush}. */
     void send(Address to, ByteBuffer packet) {
-        if (sending >= limits.outbound() || packet.remaining() > TcpTransport.MAX_BYTES) {
+        if (sending >= limits.outbound() || packet.remaining() > Frame.MAX_BYTES) {
             counters.add(Count.TCP_DROPPED, 1);
             return;
         }
@@ -99,9 +99,9 @@ final class OutboundConnections {
 
         Connection(Address to, ByteBuffer packet, boolean isLifeline) {
             super(OutboundConnections.this.eventLoop);
-            int preamble = isLifeline ? TcpTransport.LIFELINE_PREAMBLE : TcpTransport.PREAMBLE;
+            int preamble = isLifeline ? Frame.LIFELINE_PREAMBLE : Frame.PREAMBLE;
             this.to = to;
-            this.frame = TcpTransport.frame(preamble, packet);
+            this.frame = Frame.of(preamble, packet);
             this.isLifeline = isLifeline;
         }
 
@@ -111,7 +111,7 @@ final class OutboundConnections {
                 case START -> startConnect();
                 case CONNECT -> finishConnect();
                 case WRITE -> write();
-                case WATCH -> TcpTransport.checkIdle(socket());
+                case WATCH -> checkIdle(socket());
             }
         }
 
@@ -150,7 +150,7 @@ final class OutboundConnections {
             } else if (isLifeline) {
                 counters.add(Count.LIFELINES_OPENED, 1);
                 cancelTimeout();
-                TcpTransport.keepAlive(socket());
+                keepAlive(socket());
                 step = Step.WATCH;
                 waitFor(NioIoOps.READ);
             } else {

@@ -13,13 +13,13 @@ public final class SocketTransport implements Transport {
     private static final int ANY_PORT_ATTEMPTS = 32;
 
     private final UdpSocket udp;
-    private final TcpTransport tcp;
+    private final TcpServer tcp;
     private final OutboundConnections outbound;
     private int port;
 
     private SocketTransport(EventLoopThread eventLoop, InetAddress ip, TcpLimits limits) {
         udp = new UdpSocket(eventLoop);
-        tcp = new TcpTransport(eventLoop, limits);
+        tcp = new TcpServer(eventLoop, limits);
         outbound = new OutboundConnections(eventLoop, limits, ip);
     }
 

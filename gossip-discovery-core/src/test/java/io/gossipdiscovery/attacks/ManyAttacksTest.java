@@ -1,5 +1,7 @@
 package io.gossipdiscovery.attacks;
 
+import static io.gossipdiscovery.model.FailureEvidence.NO_REPLY;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.attacks.TappedNetwork.Sent;
@@ -92,7 +94,7 @@ class ManyAttacksTest {
         PacketWriter writer = new PacketWriter(CLUSTER, 1_400);
         writer.begin(STRANGER, target.state().self().generation(), new Message.Gossip());
         NodeId victim = new NodeId(randomNode().address, NodeId.MAX_GENERATION);
-        writer.add(RumorCodec.encode(new Rumor.Dead(victim, 1, STRANGER, 0)));
+        writer.add(RumorCodec.encode(new Rumor.Dead(victim, 1, STRANGER, 0, NO_REPLY, null)));
         ByteBuffer packet = writer.finish();
         byte[] bytes = new byte[packet.remaining()];
         packet.get(packet.position(), bytes);

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.attacks;
 
+import static io.gossipdiscovery.model.FailureEvidence.NO_REPLY;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;
@@ -54,7 +56,7 @@ final class Outsider {
     }
 
     void accuse() {
-        sendToCallers(new Rumor.Suspect(victim().id(), victim().incarnation(), SELF));
+        sendToCallers(new Rumor.Suspect(victim().id(), victim().incarnation(), SELF, NO_REPLY));
     }
 
     void declareDeadWithInventedWitnesses() {

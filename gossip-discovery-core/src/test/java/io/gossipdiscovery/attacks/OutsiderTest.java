@@ -216,7 +216,7 @@ class OutsiderTest {
                 TappedCluster plain = cluster(PLAIN)) {
             bystander.bind(new InetSocketAddress("127.0.0.77", 0)).configureBlocking(false);
             Address address = address(bystander.getLocalAddress());
-            Message ping = new Message.Ping(1, 1);
+            Message ping = new Message.Ping(1, 1, 0);
 
             Outsider outsider = new Outsider(encrypted);
             long rejected = rejected();
@@ -245,7 +245,7 @@ class OutsiderTest {
                 TappedCluster plain = cluster(PLAIN)) {
             bystander.setSoTimeout(20_000);
             Address address = address(bystander.getLocalSocketAddress());
-            Message ping = new Message.Ping(1, 1);
+            Message ping = new Message.Ping(1, 1, 0);
             DatagramPacket packet = new DatagramPacket(new byte[1500], 1500);
 
             new Outsider(encrypted).send(TransportKind.UDP, address, encrypted.node(1), ping);

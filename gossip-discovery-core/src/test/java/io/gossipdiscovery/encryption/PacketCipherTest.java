@@ -182,7 +182,7 @@ class PacketCipherTest {
 
     private static ByteBuffer packet() {
         PacketWriter writer = new PacketWriter("shop", 1400);
-        writer.begin(SENDER, 7, new Message.Ping(1, 2));
+        writer.begin(SENDER, 7, new Message.Ping(1, 2, 0));
         return writer.finish();
     }
 }

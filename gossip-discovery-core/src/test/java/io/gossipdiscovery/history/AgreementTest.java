@@ -3,6 +3,7 @@ package io.gossipdiscovery.history;
 import static io.gossipdiscovery.history.TestMembers.member;
 import static io.gossipdiscovery.history.TestMembers.node;
 import static io.gossipdiscovery.history.TestMembers.unknown;
+import static io.gossipdiscovery.model.FailureEvidence.NO_REPLY;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -89,7 +90,7 @@ class AgreementTest {
 
     @Test
     void membersWithTheSameViewConfirmTheLastStep() {
-        history.memberSuspected(new Rumor.Suspect(STOCK, 1, CART), 1, 0);
+        history.memberSuspected(new Rumor.Suspect(STOCK, 1, CART, NO_REPLY), 1, 0);
         history.viewsCompared(CART, true);
         assertThat(confirmations(STOCK)).isZero();
         pass(Duration.ofSeconds(1));

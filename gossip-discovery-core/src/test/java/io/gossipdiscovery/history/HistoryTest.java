@@ -5,6 +5,7 @@ import static io.gossipdiscovery.history.TestMembers.noReply;
 import static io.gossipdiscovery.history.TestMembers.node;
 import static io.gossipdiscovery.history.TestMembers.reply;
 import static io.gossipdiscovery.history.TestMembers.unknown;
+import static io.gossipdiscovery.model.FailureEvidence.NO_REPLY;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -86,7 +87,7 @@ class HistoryTest {
         history.memberSuspected(
                 new Rumor.Suspect(STOCK, 1, OLDER, FailureEvidence.FROZEN), 1, 5_000_000_000L);
         change(stock(MemberStatus.ALIVE), stock(MemberStatus.SUSPECT));
-        history.memberSuspected(new Rumor.Suspect(STOCK, 1, SELF), 2, 4_000_000_000L);
+        history.memberSuspected(new Rumor.Suspect(STOCK, 1, SELF, NO_REPLY), 2, 4_000_000_000L);
         assertThat(status(STOCK))
                 .isEqualTo(
                         new Status(
@@ -116,7 +117,8 @@ class HistoryTest {
     @Test
     void aDeathWithAnImpossibleAgeCountsAsOld() {
         change(null, stock(MemberStatus.ALIVE));
-        history.memberDeclaredDead(new Rumor.Dead(STOCK, 1, OLDER, Long.MAX_VALUE), false);
+        history.memberDeclaredDead(
+                new Rumor.Dead(STOCK, 1, OLDER, Long.MAX_VALUE, NO_REPLY, null), false);
         change(stock(MemberStatus.ALIVE), stock(MemberStatus.DEAD));
         assertThat(status(STOCK).since()).isEqualTo(START.minus(Duration.ofDays(7)));
     }
@@ -124,7 +126,7 @@ class HistoryTest {
     @Test
     void recoveriesAndReturnsHaveADuration() {
         change(null, stock(MemberStatus.ALIVE));
-        history.memberSuspected(new Rumor.Suspect(STOCK, 1, OLDER), 1, 5_000_000_000L);
+        history.memberSuspected(new Rumor.Suspect(STOCK, 1, OLDER, NO_REPLY), 1, 5_000_000_000L);
         change(stock(MemberStatus.ALIVE), stock(MemberStatus.SUSPECT));
         now = START.plusMillis(1100);
         change(stock(MemberStatus.SUSPECT), stock(MemberStatus.ALIVE));
@@ -134,7 +136,7 @@ class HistoryTest {
                 .returns(Kind.RECOVERED, ClusterEvent::kind)
                 .returns(FailureEvidence.NO_REPLY, ClusterEvent::evidence)
                 .returns(Duration.ofMillis(1100), ClusterEvent::duration);
-        history.memberDeclaredDead(new Rumor.Dead(STOCK, 1, OLDER, 0), false);
+        history.memberDeclaredDead(new Rumor.Dead(STOCK, 1, OLDER, 0, NO_REPLY, null), false);
         change(stock(MemberStatus.ALIVE), stock(MemberStatus.DEAD));
         now = now.plusSeconds(60);
         change(stock(MemberStatus.DEAD), stock(MemberStatus.ALIVE));

@@ -4,6 +4,7 @@ import static io.gossipdiscovery.history.TestMembers.member;
 import static io.gossipdiscovery.history.TestMembers.node;
 import static io.gossipdiscovery.history.TestMembers.reply;
 import static io.gossipdiscovery.history.TestMembers.unknown;
+import static io.gossipdiscovery.model.FailureEvidence.NO_REPLY;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -136,7 +137,7 @@ class MemberHistoryTest {
 
     @Test
     void reportsAboutThisNodeAreRemembered() {
-        history.suspicionRefuted(new Rumor.Suspect(SELF, 1, CART), 2);
+        history.suspicionRefuted(new Rumor.Suspect(SELF, 1, CART, NO_REPLY), 2);
         assertThat(steps(SELF))
                 .extracting(Step::text)
                 .containsExactly(
@@ -166,6 +167,6 @@ class MemberHistoryTest {
     }
 
     private void suspect(NodeId member, int reporters) {
-        history.memberSuspected(new Rumor.Suspect(member, 1, CART), reporters, 1_000_000);
+        history.memberSuspected(new Rumor.Suspect(member, 1, CART, NO_REPLY), reporters, 1_000_000);
     }
 }

@@ -199,7 +199,7 @@ class HostileInputTest {
 
     private static byte[] packet(String cluster, NodeId sender) {
         PacketWriter writer = new PacketWriter(cluster, 1400);
-        writer.begin(sender, WireFormat.ANY_GENERATION, new Message.Ping(1, 1));
+        writer.begin(sender, WireFormat.ANY_GENERATION, new Message.Ping(1, 1, 0));
         ByteBuffer packet = writer.finish();
         byte[] bytes = new byte[packet.remaining()];
         packet.get(bytes);

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.swim;
 
+import static io.gossipdiscovery.model.FailureEvidence.NO_REPLY;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.config.GossipConfig;
@@ -20,7 +22,7 @@ class ByteLimitTest {
         node.run(3_000);
         node.sent.clear();
         for (int i = 0; i < 1_000; i++) {
-            node.receive(TestNode.nodeId(2, 1), new Message.Ping(i, 0));
+            node.receive(TestNode.nodeId(2, 1), new Message.Ping(i, 0, 0));
         }
         assertThat(node.takeSent(Message.Ack.class)).hasSize(1_000);
         node.sent.clear();
@@ -39,11 +41,12 @@ class ByteLimitTest {
         node.receive(TestNode.nodeId(2, 1), new Rumor.Alive(TestNode.nodeId(2, 1), 1));
         node.run(3_000);
         for (int i = 0; i < 1_000; i++) {
-            node.receive(TestNode.nodeId(2, 1), new Message.Ping(i, 0));
+            node.receive(TestNode.nodeId(2, 1), new Message.Ping(i, 0, 0));
         }
         node.sent.clear();
         node.receive(
-                TestNode.nodeId(2, 1), new Rumor.Suspect(TestNode.SELF, 1, TestNode.nodeId(2, 1)));
+                TestNode.nodeId(2, 1),
+                new Rumor.Suspect(TestNode.SELF, 1, TestNode.nodeId(2, 1), NO_REPLY));
         node.run(20);
         assertThat(node.sentRumors(Rumor.Alive.class)).contains(new Rumor.Alive(TestNode.SELF, 2));
     }

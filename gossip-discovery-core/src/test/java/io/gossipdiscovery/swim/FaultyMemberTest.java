@@ -1,5 +1,6 @@
 package io.gossipdiscovery.swim;
 
+import static io.gossipdiscovery.model.FailureEvidence.NO_REPLY;
 import static io.gossipdiscovery.swim.TestNode.nodeId;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -31,7 +32,7 @@ class FaultyMemberTest {
     static Stream<Rumor> irrefutable() {
         NodeId highest = nodeId(2, NodeId.MAX_GENERATION);
         return Stream.of(
-                new Rumor.Dead(highest, 1, C, 0),
+                new Rumor.Dead(highest, 1, C, 0, NO_REPLY, null),
                 new Rumor.Left(highest, 1, 0),
                 new Rumor.Alive(highest, 1),
                 TestNode.metadata(highest, 1, "stolen"));

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.swim;
 
+import static io.gossipdiscovery.model.FailureEvidence.NO_REPLY;
 import static io.gossipdiscovery.swim.TestNode.SELF;
 import static io.gossipdiscovery.swim.TestNode.metadata;
 import static io.gossipdiscovery.swim.TestNode.nodeId;
@@ -75,9 +76,9 @@ class ForgedRumorTest {
     @Test
     void countersAboveTheirMaximumAreRejected() {
         TestNode node = TestNode.withMembers(A);
-        node.receive(B, new Rumor.Suspect(A, Long.MAX_VALUE, B));
-        node.receive(B, new Rumor.Suspect(SELF, Long.MAX_VALUE, B));
-        node.receive(B, new Rumor.Dead(nodeId(9, 1), (1L << 62) + 1, B, 0));
+        node.receive(B, new Rumor.Suspect(A, Long.MAX_VALUE, B, NO_REPLY));
+        node.receive(B, new Rumor.Suspect(SELF, Long.MAX_VALUE, B, NO_REPLY));
+        node.receive(B, new Rumor.Dead(nodeId(9, 1), (1L << 62) + 1, B, 0, NO_REPLY, null));
         node.receive(B, metadata(A, (1L << 62) + 1, "forged"));
         assertThat(node.rejections).hasSize(4).containsOnly(Rejection.COUNTER_TOO_HIGH);
         assertThat(node.member(A).status()).isEqualTo(MemberStatus.ALIVE);
@@ -89,7 +90,7 @@ class ForgedRumorTest {
     void aSuspicionWithTheHighestIncarnationStartsANewGeneration() {
         TestNode node = TestNode.withMembers(A);
         node.run(1_000);
-        node.receive(A, new Rumor.Suspect(SELF, 1L << 62, A));
+        node.receive(A, new Rumor.Suspect(SELF, 1L << 62, A, NO_REPLY));
         assertThat(node.swim.self().generation()).isGreaterThan(SELF.generation());
         assertThat(node.swim.members().get(0).incarnation()).isEqualTo(1);
     }
@@ -97,7 +98,7 @@ class ForgedRumorTest {
     @Test
     void aForgedDeadRumorInOurNameOnlyStartsASuspicion() {
         TestNode node = TestNode.withMembers(A);
-        node.receive(B, new Rumor.Dead(A, 1, SELF, 0));
+        node.receive(B, new Rumor.Dead(A, 1, SELF, 0, NO_REPLY, null));
         assertThat(node.member(A).status()).isEqualTo(MemberStatus.SUSPECT);
     }
 
@@ -114,7 +115,7 @@ class ForgedRumorTest {
     @Test
     void rumorsAboutMembersThatEndedLongAgoAreIgnored() {
         TestNode node = TestNode.withMembers(A);
-        node.receive(A, new Rumor.Dead(B, 1, A, 1L << 55));
+        node.receive(A, new Rumor.Dead(B, 1, A, 1L << 55, NO_REPLY, null));
         node.receive(A, new Rumor.Left(nodeId(9, 1), 1, Long.MAX_VALUE));
         node.run(100);
         assertThat(node.sentRumors(Rumor.Dead.class)).isEmpty();
@@ -148,7 +149,7 @@ class ForgedRumorTest {
     @Test
     void packetsFromOurOwnAddressAreDropped() {
         TestNode node = TestNode.withMembers(A);
-        node.receive(SELF, new Message.Ping(1, 1));
+        node.receive(SELF, new Message.Ping(1, 1, 0));
         assertThat(node.rejections).containsExactly(Rejection.OWN_ADDRESS);
         assertThat(node.sent).isEmpty();
     }

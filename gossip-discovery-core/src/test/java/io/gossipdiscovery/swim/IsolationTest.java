@@ -59,7 +59,7 @@ class IsolationTest {
                 boolean isAnswering =
                         IntStream.of(members).anyMatch(m -> sent.to().equals(member(m).address()));
                 if (isAnswering && sent.message() instanceof Message.Ping ping) {
-                    node.receive(new NodeId(sent.to(), 1), new Message.Ack(ping.sequence(), 0));
+                    node.receive(new NodeId(sent.to(), 1), new Message.Ack(ping.sequence(), 0, 0));
                 }
             }
         }

@@ -40,7 +40,7 @@ class JoinTest {
     @Test
     void onceTheViewsMatchAllMembersGetTheInstance() {
         learnOfManyMembers();
-        node.receive(SEED, new Message.Ping(1, node.swim.viewHash()));
+        node.receive(SEED, new Message.Ping(1, node.swim.viewHash(), 0));
 
         assertThat(register()).hasSize(OTHERS + 1);
     }

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.swim;
 
+import static io.gossipdiscovery.model.FailureEvidence.NO_REPLY;
 import static io.gossipdiscovery.swim.TestNode.SELF;
 import static io.gossipdiscovery.swim.TestNode.nodeId;
 
@@ -33,7 +34,7 @@ class LeaveTest {
         assertThat(node.leavesCompleted).isEqualTo(1);
         assertThat(node.sentRumors(Rumor.Left.class)).hasSizeGreaterThanOrEqualTo(2);
         node.sent.clear();
-        node.receive(A, new Rumor.Dead(SELF, 1, A, 0));
+        node.receive(A, new Rumor.Dead(SELF, 1, A, 0, NO_REPLY, null));
         node.run(5_000);
         assertThat(node.takeSent(Message.Ping.class)).as("no more probes").isEmpty();
         assertThat(node.swim.members().get(0).status()).isEqualTo(MemberStatus.LEFT);
@@ -45,7 +46,7 @@ class LeaveTest {
         node.run(60_000);
         node.swim.leave(node.now);
         node.sent.clear();
-        node.receive(TestNode.nodeId(99, 1), new Message.Ping(1, 42));
+        node.receive(TestNode.nodeId(99, 1), new Message.Ping(1, 42, 0));
         assertThat(node.sentRumors(Rumor.Left.class)).isNotEmpty();
         assertThat(node.sentRumors(Rumor.Left.class)).allMatch(left -> left.ageSeconds() == 0);
     }

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.swim;
 
+import static io.gossipdiscovery.model.FailureEvidence.NO_REPLY;
 import static io.gossipdiscovery.swim.TestNode.MILLI;
 import static io.gossipdiscovery.swim.TestNode.SELF;
 import static io.gossipdiscovery.swim.TestNode.nodeId;
@@ -42,7 +43,7 @@ class LifeguardPaperTest {
     @DisplayName("Lifeguard IV-A: having to refute raises the counter by one")
     void havingToRefuteRaisesTheCounter() {
         TestNode node = TestNode.withMembers(A);
-        node.receive(A, new Rumor.Suspect(SELF, 1, A));
+        node.receive(A, new Rumor.Suspect(SELF, 1, A, NO_REPLY));
         assertThat(node.swim.localHealth()).isEqualTo(1);
     }
 
@@ -50,8 +51,8 @@ class LifeguardPaperTest {
     @DisplayName("Lifeguard IV-A: a repeated suspicion that was refuted already raises nothing")
     void aSuspicionThatWasRefutedRaisesNothing() {
         TestNode node = TestNode.withMembers(A, B);
-        node.receive(A, new Rumor.Suspect(SELF, 1, A));
-        node.receive(B, new Rumor.Suspect(SELF, 1, B));
+        node.receive(A, new Rumor.Suspect(SELF, 1, A, NO_REPLY));
+        node.receive(B, new Rumor.Suspect(SELF, 1, B, NO_REPLY));
         assertThat(node.swim.localHealth()).isEqualTo(1);
     }
 
@@ -136,7 +137,7 @@ class LifeguardPaperTest {
     void aHelperThatForwardedAnAckSendsNoNack() {
         TestNode node = TestNode.withMembers(A, B);
         node.receive(A, new Message.PingRequest(5, B));
-        node.receive(B, new Message.Ack(node.takeSent(Message.Ping.class).get(0).sequence(), 0));
+        node.receive(B, new Message.Ack(node.takeSent(Message.Ping.class).get(0).sequence(), 0, 0));
         node.run(500);
         assertThat(node.takeSent(Message.Nack.class)).isEmpty();
     }
@@ -184,7 +185,7 @@ class LifeguardPaperTest {
     void eachReporterCountsOnce() {
         TestNode node = suspectedBy(1);
         for (int i = 0; i < 5; i++) {
-            node.receive(B, new Rumor.Suspect(A, 1, B));
+            node.receive(B, new Rumor.Suspect(A, 1, B, NO_REPLY));
         }
         node.run(5_900);
         assertThat(node.member(A).status()).isEqualTo(MemberStatus.SUSPECT);
@@ -196,7 +197,7 @@ class LifeguardPaperTest {
         TestNode node = suspectedBy(1);
         for (int reporter = 4; reporter <= 7; reporter++) {
             node.sent.clear();
-            node.receive(B, new Rumor.Suspect(A, 1, nodeId(reporter, 1)));
+            node.receive(B, new Rumor.Suspect(A, 1, nodeId(reporter, 1), NO_REPLY));
             node.run(16);
             boolean isAmongTheFirst = reporter < 7; // B, then 4, 5 and 6
             assertThat(node.sent.stream().anyMatch(hasSuspicionFrom(nodeId(reporter, 1))))
@@ -211,7 +212,7 @@ class LifeguardPaperTest {
         TestNode node = suspectedBy(1);
         node.run(600);
         node.sent.clear();
-        node.receive(B, new Rumor.Suspect(A, 1, B));
+        node.receive(B, new Rumor.Suspect(A, 1, B, NO_REPLY));
         node.run(50);
         assertThat(node.sent)
                 .filteredOn(hasSuspicionFrom(B))
@@ -222,30 +223,31 @@ class LifeguardPaperTest {
     @DisplayName("Lifeguard IV-C: a packet to a suspect starts with the suspicion")
     void aPacketToASuspectStartsWithTheSuspicion() {
         TestNode node = TestNode.withMembers(A, B);
-        node.receive(B, new Rumor.Suspect(A, 1, B));
+        node.receive(B, new Rumor.Suspect(A, 1, B, NO_REPLY));
         node.receive(B, new Rumor.Alive(C, 1));
         node.sent.clear();
-        node.receive(A, new Message.Ping(1, 0));
+        node.receive(A, new Message.Ping(1, 0, 0));
         assertThat(node.sent.get(0).to()).isEqualTo(A.address());
-        assertThat(node.sent.get(0).rumors().get(0)).isEqualTo(new Rumor.Suspect(A, 1, B));
+        assertThat(node.sent.get(0).rumors().get(0))
+                .isEqualTo(new Rumor.Suspect(A, 1, B, NO_REPLY));
     }
 
     @Test
     @DisplayName("Lifeguard IV-C: a suspect is informed even if the rumor is not gossiped any more")
     void aSuspectIsInformedEvenIfTheRumorIsOld() {
         TestNode node = TestNode.withMembers(A, B);
-        node.receive(B, new Rumor.Suspect(A, 1, B));
+        node.receive(B, new Rumor.Suspect(A, 1, B, NO_REPLY));
         node.runWithReplies(20_000);
-        node.receive(A, new Message.Ping(1, node.swim.viewHash()));
+        node.receive(A, new Message.Ping(1, node.swim.viewHash(), 0));
         assertThat(node.sentRumors(Rumor.Suspect.class))
-                .containsExactly(new Rumor.Suspect(A, 1, B));
+                .containsExactly(new Rumor.Suspect(A, 1, B, NO_REPLY));
     }
 
     /** Returns a node with this local health score: it refuted as many suspicions. */
     private static TestNode withLocalHealth(int score, NodeId... members) {
         TestNode node = TestNode.withMembers(members);
         for (int i = 1; i <= score; i++) {
-            node.receive(members[0], new Rumor.Suspect(SELF, i, members[0]));
+            node.receive(members[0], new Rumor.Suspect(SELF, i, members[0], NO_REPLY));
         }
         assertThat(node.swim.localHealth()).isEqualTo(score);
         node.sent.clear();
@@ -268,7 +270,7 @@ class LifeguardPaperTest {
             node.receive(member, new Rumor.Alive(member, 1));
         }
         for (int i = 0; i < reporters; i++) {
-            node.receive(B, new Rumor.Suspect(A, 1, nodeId(3 + i, 1)));
+            node.receive(B, new Rumor.Suspect(A, 1, nodeId(3 + i, 1), NO_REPLY));
         }
         node.sent.clear();
         return node;

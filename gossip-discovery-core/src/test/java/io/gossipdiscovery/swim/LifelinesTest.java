@@ -108,7 +108,7 @@ class LifelinesTest {
         answerLifeline(node, A);
         node.swim.tcpChanged(node.now, A.address(), TcpEvent.LIFELINE_BROKEN);
         for (Message.Ping ping : node.takeSent(Message.Ping.class)) {
-            node.receive(A, new Message.Ack(ping.sequence(), 0));
+            node.receive(A, new Message.Ack(ping.sequence(), 0, 0));
         }
         node.sent.clear();
         node.swim.tcpChanged(node.now, A.address(), TcpEvent.LIFELINE_BROKEN);
@@ -176,7 +176,7 @@ class LifelinesTest {
         node.lifelines.stream()
                 .filter(line -> line.to().equals(member.address()))
                 .map(line -> ((Message.Ping) line.message()).sequence())
-                .forEach(sequence -> node.receiveByTcp(member, new Message.Ack(sequence, 0)));
+                .forEach(sequence -> node.receiveByTcp(member, new Message.Ack(sequence, 0, 0)));
     }
 
     private static NodeId idOf(Address address) {

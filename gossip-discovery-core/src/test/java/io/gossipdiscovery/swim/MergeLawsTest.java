@@ -1,5 +1,6 @@
 package io.gossipdiscovery.swim;
 
+import static io.gossipdiscovery.model.FailureEvidence.NO_REPLY;
 import static io.gossipdiscovery.swim.TestNode.SELF;
 import static io.gossipdiscovery.swim.TestNode.nodeId;
 
@@ -160,7 +161,8 @@ class MergeLawsTest {
                 switch (member.status()) {
                     case ALIVE -> new Rumor.Alive(member.id(), member.incarnation());
                     case LEFT -> new Rumor.Left(member.id(), member.incarnation(), 0);
-                    default -> new Rumor.Suspect(member.id(), member.incarnation(), SENDER);
+                    default ->
+                            new Rumor.Suspect(member.id(), member.incarnation(), SENDER, NO_REPLY);
                 });
         member.metadata()
                 .ifPresent(
@@ -191,7 +193,7 @@ class MergeLawsTest {
         return switch (random.nextInt(5)) {
             case 0 -> new Rumor.Alive(about, incarnation);
             case 1 -> new Rumor.Suspect(about, incarnation, reporter, evidence);
-            case 2 -> new Rumor.Dead(about, incarnation, reporter, age);
+            case 2 -> new Rumor.Dead(about, incarnation, reporter, age, NO_REPLY, null);
             case 3 ->
                     new Rumor.Dead(
                             about,

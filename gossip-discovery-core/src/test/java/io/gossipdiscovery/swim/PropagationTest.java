@@ -84,7 +84,7 @@ class PropagationTest {
     void anEqualViewHashCounts() {
         TestNode node = withService(A);
         awaitVisible(node, 1, 1.0);
-        node.receive(A, new Message.Ping(1, node.swim.viewHash()));
+        node.receive(A, new Message.Ping(1, node.swim.viewHash(), 0));
         assertThat(node.endedWaits).containsExactly(entry(1, 1, 1));
     }
 
@@ -237,9 +237,9 @@ class PropagationTest {
         TestNode node = TestNode.withMembers(A);
         node.receive(A, TestNode.metadata(A, 5, "service"));
         node.sent.clear();
-        node.receive(A, new Message.Ping(1, 0));
+        node.receive(A, new Message.Ping(1, 0, 0));
         assertThat(node.takeSent(Message.Ack.class).get(0).heldVersion()).isEqualTo(5);
-        node.receive(nodeId(2, 101), new Message.Ping(2, 0));
+        node.receive(nodeId(2, 101), new Message.Ping(2, 0, 0));
         assertThat(node.takeSent(Message.Ack.class).get(0).heldVersion()).isZero();
         node.swim.checkNow(node.now, A.address());
         assertThat(node.takeSent(Message.Ping.class).get(0).heldVersion()).isEqualTo(5);

@@ -163,7 +163,7 @@ class RefusedConnectionTest {
     void aMemberThatRefusesTcpButAnswersByUdpStaysAlive() {
         node.tcpAccepted(A);
         long sequence = probeWithRefusal(A);
-        node.receive(A, new Message.Ack(sequence, 0));
+        node.receive(A, new Message.Ack(sequence, 0, 0));
         node.run(UDP_REPLY_MILLIS);
         assertThat(node.member(A).status()).isEqualTo(MemberStatus.ALIVE);
     }
@@ -177,7 +177,7 @@ class RefusedConnectionTest {
         node.tcpRefused(A);
         node.run(100);
         assertThat(node.sentRumors(Rumor.Suspect.class)).doesNotContain(refusalReport(A, SELF));
-        node.receive(A, new Message.Ack(sequence, 0));
+        node.receive(A, new Message.Ack(sequence, 0, 0));
         node.run(150);
         assertThat(node.sentRumors(Rumor.Suspect.class)).doesNotContain(refusalReport(A, SELF));
         assertThat(node.member(A).status()).isEqualTo(MemberStatus.SUSPECT);
@@ -263,7 +263,7 @@ class RefusedConnectionTest {
                     .forEach(
                             m -> {
                                 long sequence = ((Message.Ping) sent.message()).sequence();
-                                otherNode.receive(m, new Message.Ack(sequence, 0));
+                                otherNode.receive(m, new Message.Ack(sequence, 0, 0));
                             });
         }
     }

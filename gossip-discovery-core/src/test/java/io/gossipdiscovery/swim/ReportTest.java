@@ -39,7 +39,7 @@ class ReportTest {
         Message.Ping ping = node.takeSent(Message.Ping.class).get(0);
         assertThat(report(node).udp().sinceUnanswered()).isLessThan(Duration.ofSeconds(1));
 
-        node.receive(A, new Message.Ack(ping.sequence(), 0));
+        node.receive(A, new Message.Ack(ping.sequence(), 0, 0));
         assertThat(report(node).udp()).isEqualTo(new Traffic(null, Duration.ZERO));
     }
 
@@ -48,9 +48,9 @@ class ReportTest {
         TestNode node = TestNode.withMembers(A);
         node.run(500);
         Message.Ping ping = (Message.Ping) node.lifelines.get(0).message();
-        node.receive(A, new Message.Ack(ping.sequence(), 0));
+        node.receive(A, new Message.Ack(ping.sequence(), 0, 0));
         assertThat(report(node).tcp().sinceUnanswered()).isNotNull();
-        node.receiveByTcp(A, new Message.Ack(ping.sequence(), 0));
+        node.receiveByTcp(A, new Message.Ack(ping.sequence(), 0, 0));
         assertThat(report(node).tcp()).isEqualTo(new Traffic(null, Duration.ZERO));
     }
 

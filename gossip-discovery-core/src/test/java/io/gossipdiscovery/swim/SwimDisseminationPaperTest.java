@@ -1,5 +1,6 @@
 package io.gossipdiscovery.swim;
 
+import static io.gossipdiscovery.model.FailureEvidence.NO_REPLY;
 import static io.gossipdiscovery.swim.TestNode.nodeId;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -93,7 +94,7 @@ class SwimDisseminationPaperTest {
         TestNode node = withoutPendingRumors(A);
         node.receive(A, RUMOR);
         node.sent.clear();
-        node.receive(A, new Message.Ping(1, node.swim.viewHash()));
+        node.receive(A, new Message.Ping(1, node.swim.viewHash(), 0));
         assertThat(carriesRumor(node, Message.Ack.class)).isTrue();
     }
 
@@ -163,10 +164,10 @@ class SwimDisseminationPaperTest {
     void rumorsSentLessOftenGoFirst() {
         TestNode node = withoutPendingRumors(A);
         node.receive(A, new Rumor.Alive(nodeId(98, 1), 1));
-        node.receive(A, new Message.Ping(1, node.swim.viewHash()));
+        node.receive(A, new Message.Ping(1, node.swim.viewHash(), 0));
         node.receive(A, RUMOR);
         node.sent.clear();
-        node.receive(A, new Message.Ping(2, node.swim.viewHash()));
+        node.receive(A, new Message.Ping(2, node.swim.viewHash(), 0));
         assertThat(node.sentRumors(Rumor.Alive.class))
                 .containsExactly(RUMOR, new Rumor.Alive(nodeId(98, 1), 1));
     }
@@ -175,7 +176,7 @@ class SwimDisseminationPaperTest {
     @DisplayName("SWIM 4.1: (deviates: a rumor about an unknown member is kept, not ignored)")
     void aSuspicionOfAnUnknownMemberIsKept() {
         TestNode node = withoutPendingRumors(A);
-        node.receive(A, new Rumor.Suspect(C, 3, A));
+        node.receive(A, new Rumor.Suspect(C, 3, A, NO_REPLY));
         assertThat(node.member(C).status()).isEqualTo(MemberStatus.SUSPECT);
         node.receive(A, new Rumor.Alive(C, 3));
         assertThat(node.member(C).status()).isEqualTo(MemberStatus.SUSPECT);

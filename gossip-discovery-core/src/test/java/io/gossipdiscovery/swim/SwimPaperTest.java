@@ -42,7 +42,7 @@ class SwimPaperTest {
     @DisplayName("SWIM 3.1: a ping is answered with an ack of the same sequence")
     void aPingIsAnswered() {
         TestNode node = TestNode.withMembers(A);
-        node.receive(A, new Message.Ping(77, 0));
+        node.receive(A, new Message.Ping(77, 0, 0));
         assertThat(node.takeSent(Message.Ack.class))
                 .singleElement()
                 .returns(77L, Message.Ack::sequence);
@@ -54,7 +54,7 @@ class SwimPaperTest {
         TestNode node = TestNode.withMembers(A);
         node.run(1_000);
         long sequence = node.takeSent(Message.Ping.class).get(0).sequence();
-        node.receive(A, new Message.Ack(sequence + 1, 0));
+        node.receive(A, new Message.Ack(sequence + 1, 0, 0));
         node.run(900);
         assertThat(node.member(A).status()).isEqualTo(MemberStatus.SUSPECT);
     }
@@ -91,7 +91,7 @@ class SwimPaperTest {
         TestNode node = TestNode.withMembers(A, B);
         node.receive(A, new Message.PingRequest(5, B));
         Message.Ping relayed = node.takeSent(Message.Ping.class).get(0);
-        node.receive(B, new Message.Ack(relayed.sequence(), 0));
+        node.receive(B, new Message.Ack(relayed.sequence(), 0, 0));
         assertThat(node.sent)
                 .anySatisfy(
                         s -> {
@@ -109,7 +109,7 @@ class SwimPaperTest {
         NodeId helper = target.equals(A) ? B : A;
         long sequence = node.takeSent(Message.Ping.class).get(0).sequence();
         node.run(300);
-        node.receive(helper, new Message.Ack(sequence, 0));
+        node.receive(helper, new Message.Ack(sequence, 0, 0));
         node.run(400);
         assertThat(node.member(target).status()).isEqualTo(MemberStatus.ALIVE);
     }

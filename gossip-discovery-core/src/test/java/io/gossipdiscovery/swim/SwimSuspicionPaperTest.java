@@ -1,5 +1,6 @@
 package io.gossipdiscovery.swim;
 
+import static io.gossipdiscovery.model.FailureEvidence.NO_REPLY;
 import static io.gossipdiscovery.swim.TestNode.SELF;
 import static io.gossipdiscovery.swim.TestNode.nodeId;
 
@@ -42,7 +43,7 @@ class SwimSuspicionPaperTest {
     @DisplayName("SWIM 4.2: a suspect stays in the member list and is still probed")
     void aSuspectIsStillProbed() {
         TestNode node = TestNode.withMembers(A, B);
-        node.receive(B, new Rumor.Suspect(A, 1, B));
+        node.receive(B, new Rumor.Suspect(A, 1, B, NO_REPLY));
         assertThat(node.runWithReplies(2_000))
                 .anyMatch(s -> s.message() instanceof Message.Ping && s.to().equals(A.address()));
         assertThat(node.member(A).status()).isEqualTo(MemberStatus.SUSPECT);
@@ -54,7 +55,7 @@ class SwimSuspicionPaperTest {
                     + " its own higher incarnation makes it ALIVE)")
     void anAnsweredPingAloneDoesNotRefute() {
         TestNode node = TestNode.withMembers(A, B);
-        node.receive(B, new Rumor.Suspect(A, 1, B));
+        node.receive(B, new Rumor.Suspect(A, 1, B, NO_REPLY));
         node.runWithReplies(20_000);
         assertThat(node.member(A).status()).isEqualTo(MemberStatus.SUSPECT);
         node.receive(A, new Rumor.Alive(A, 2));
@@ -65,7 +66,7 @@ class SwimSuspicionPaperTest {
     @DisplayName("SWIM 4.2: a suspected node refutes with a higher incarnation")
     void aSuspectedNodeRaisesItsIncarnation() {
         TestNode node = TestNode.withMembers(A);
-        node.receive(A, new Rumor.Suspect(SELF, 1, A));
+        node.receive(A, new Rumor.Suspect(SELF, 1, A, NO_REPLY));
         node.run(20);
         assertThat(node.sentRumors(Rumor.Alive.class)).contains(new Rumor.Alive(SELF, 2));
         assertThat(node.swim.members().get(0).incarnation()).isEqualTo(2);
@@ -75,8 +76,8 @@ class SwimSuspicionPaperTest {
     @DisplayName("SWIM 4.2: only a suspicion of its current incarnation makes a node raise it")
     void aSuspicionOfAnEarlierIncarnationRaisesNothing() {
         TestNode node = TestNode.withMembers(A, B);
-        node.receive(A, new Rumor.Suspect(SELF, 1, A));
-        node.receive(B, new Rumor.Suspect(SELF, 1, B));
+        node.receive(A, new Rumor.Suspect(SELF, 1, A, NO_REPLY));
+        node.receive(B, new Rumor.Suspect(SELF, 1, B, NO_REPLY));
         assertThat(node.swim.members().get(0).incarnation()).isEqualTo(2);
     }
 
@@ -84,7 +85,7 @@ class SwimSuspicionPaperTest {
     @DisplayName("SWIM 4.2: only the member itself raises its incarnation")
     void onlyTheMemberRaisesItsIncarnation() {
         TestNode node = TestNode.withMembers(A, B);
-        node.receive(B, new Rumor.Suspect(A, 1, B));
+        node.receive(B, new Rumor.Suspect(A, 1, B, NO_REPLY));
         node.run(30_000);
         assertThat(node.sentRumors(Rumor.StatusRumor.class))
                 .filteredOn(rumor -> rumor.about().equals(A))
@@ -144,7 +145,7 @@ class SwimSuspicionPaperTest {
     @DisplayName("SWIM 4.2: only a higher incarnation refutes a suspicion")
     void aHigherIncarnationRefutesASuspicion() {
         TestNode node = TestNode.withMembers(A, B);
-        node.receive(B, new Rumor.Suspect(A, 1, B));
+        node.receive(B, new Rumor.Suspect(A, 1, B, NO_REPLY));
         node.receive(B, new Rumor.Alive(A, 1));
         assertThat(node.member(A).status()).isEqualTo(MemberStatus.SUSPECT);
         node.receive(B, new Rumor.Alive(A, 2));
@@ -166,7 +167,7 @@ class SwimSuspicionPaperTest {
             "SWIM 4.2: (deviates: a DEAD rumor counts as a suspicion if the receiver had none)")
     void aReportedDeathStartsASuspicion() {
         TestNode node = TestNode.withMembers(A, B);
-        node.receive(B, new Rumor.Dead(A, 1, B, 0));
+        node.receive(B, new Rumor.Dead(A, 1, B, 0, NO_REPLY, null));
         assertThat(node.member(A).status()).isEqualTo(MemberStatus.SUSPECT);
     }
 
@@ -175,7 +176,7 @@ class SwimSuspicionPaperTest {
             "SWIM 4.2: (deviates: a node never declares a member dead that answers its probes)")
     void aMemberThatAnswersProbesIsNotDeclaredDead() {
         TestNode node = TestNode.withMembers(A, B);
-        node.receive(B, new Rumor.Suspect(A, 1, B));
+        node.receive(B, new Rumor.Suspect(A, 1, B, NO_REPLY));
         node.runWithReplies(60_000);
         assertThat(node.member(A).status()).isNotEqualTo(MemberStatus.DEAD);
     }
@@ -194,8 +195,8 @@ class SwimSuspicionPaperTest {
         Rumor.StatusRumor rumor =
                 switch (status) {
                     case ALIVE -> new Rumor.Alive(A, incarnation);
-                    case SUSPECT -> new Rumor.Suspect(A, incarnation, B);
-                    case DEAD -> new Rumor.Dead(A, incarnation, B, 0);
+                    case SUSPECT -> new Rumor.Suspect(A, incarnation, B, NO_REPLY);
+                    case DEAD -> new Rumor.Dead(A, incarnation, B, 0, NO_REPLY, null);
                     case LEFT -> new Rumor.Left(A, incarnation, 0);
                 };
         return rumor.compareTo(A.generation(), knownIncarnation, known) > 0;

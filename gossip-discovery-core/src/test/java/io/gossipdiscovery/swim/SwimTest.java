@@ -1,5 +1,6 @@
 package io.gossipdiscovery.swim;
 
+import static io.gossipdiscovery.model.FailureEvidence.NO_REPLY;
 import static io.gossipdiscovery.swim.TestNode.SELF;
 import static io.gossipdiscovery.swim.TestNode.nodeId;
 
@@ -31,7 +32,7 @@ class SwimTest {
     @Test
     void aPingForAnEarlierGenerationIsAnsweredWithReplaced() {
         TestNode node = TestNode.withMembers(A);
-        node.receive(A, SELF.generation() - 1, new Message.Ping(9, 0));
+        node.receive(A, SELF.generation() - 1, new Message.Ping(9, 0, 0));
         assertThat(node.takeSent(Message.Replaced.class))
                 .containsExactly(new Message.Replaced(9, SELF.generation() - 1));
         assertThat(node.rejections).containsExactly(Rejection.WRONG_GENERATION);
@@ -86,7 +87,7 @@ class SwimTest {
     void metadataIsKeptThroughSuspicionAndRefutation() {
         TestNode node = TestNode.withMembers(A);
         node.receive(A, TestNode.metadata(A, 1, "service"));
-        node.receive(B, new Rumor.Suspect(A, 1, B));
+        node.receive(B, new Rumor.Suspect(A, 1, B, NO_REPLY));
         node.receive(B, new Rumor.Alive(A, 2));
         assertThat(node.member(A).metadata()).isPresent();
         assertThat(node.member(A).isVisible()).isTrue();
@@ -121,7 +122,7 @@ class SwimTest {
             for (TestNode.Sent sent : List.copyOf(node.sent)) {
                 if (sent.message() instanceof Message.Ping ping
                         && sent.transport() == TransportKind.UDP) {
-                    node.receive(A, new Message.Ack(ping.sequence(), 0)); // without refuting
+                    node.receive(A, new Message.Ack(ping.sequence(), 0, 0)); // without refuting
                 }
             }
             assertThat(node.member(A).status()).isEqualTo(MemberStatus.SUSPECT);
@@ -131,12 +132,12 @@ class SwimTest {
     @Test
     void aDifferingViewIsSyncedEvenIfRumorsKeepArriving() {
         TestNode node = TestNode.withMembers(A, B);
-        node.receive(A, new Message.Ping(1, node.swim.viewHash()));
+        node.receive(A, new Message.Ping(1, node.swim.viewHash(), 0));
         boolean isSynced = false;
         for (int i = 1; i < 100 && !isSynced; i++) {
             node.receive(B, TestNode.metadata(B, i, "service " + i));
             node.sent.clear();
-            node.receive(A, new Message.Ping(i, 42));
+            node.receive(A, new Message.Ping(i, 42, 0));
             isSynced = !node.takeSent(Message.SyncRequest.class).isEmpty();
             node.run(100);
         }
@@ -148,7 +149,7 @@ class SwimTest {
         TestNode node = new TestNode(GossipConfig.lan());
         node.swim.leave(node.now);
         node.swim.setSeeds(node.now, List.of(A.address()));
-        node.receive(A, new Message.Ping(1, 42));
+        node.receive(A, new Message.Ping(1, 42, 0));
         node.run(20_000);
         assertThat(node.takeSent(Message.SyncRequest.class)).isEmpty();
     }
@@ -156,10 +157,10 @@ class SwimTest {
     @Test
     void aReportedDeathStartsASuspicionFirst() {
         TestNode node = TestNode.withMembers(A, B);
-        node.receive(B, new Rumor.Dead(A, 1, B, 0));
+        node.receive(B, new Rumor.Dead(A, 1, B, 0, NO_REPLY, null));
         assertThat(node.member(A).status()).isEqualTo(MemberStatus.SUSPECT);
         node.run(1_100);
-        node.receive(B, new Rumor.Dead(A, 1, B, 0));
+        node.receive(B, new Rumor.Dead(A, 1, B, 0, NO_REPLY, null));
         assertThat(node.member(A).status())
                 .as("after a suspicion of its own")
                 .isEqualTo(MemberStatus.DEAD);
@@ -170,7 +171,7 @@ class SwimTest {
         TestNode node = TestNode.withMembers(A, B);
         node.receive(B, new Rumor.Suspect(A, 1, B, FailureEvidence.FROZEN));
         node.run(5_000);
-        node.receive(B, new Rumor.Dead(A, 1, B, 0));
+        node.receive(B, new Rumor.Dead(A, 1, B, 0, NO_REPLY, null));
         assertThat(node.member(A).status()).isEqualTo(MemberStatus.SUSPECT);
     }
 
@@ -201,7 +202,7 @@ class SwimTest {
         node.swim.checkNow(node.now, Address.parse("10.9.9.9:9"));
         node.swim.checkNow(node.now, SELF.address());
         assertThat(node.sent).as("no second ping, and none to other addresses").isEmpty();
-        node.receive(A, new Message.Ack(pings.get(0).sequence(), 0));
+        node.receive(A, new Message.Ack(pings.get(0).sequence(), 0, 0));
         assertThat(node.member(A).status()).isEqualTo(MemberStatus.ALIVE);
     }
 
@@ -238,7 +239,7 @@ class SwimTest {
     @Test
     void anUnknownSenderIsAddedAndAskedForASync() {
         TestNode node = new TestNode(GossipConfig.lan());
-        node.receive(A, new Message.Ping(1, 0));
+        node.receive(A, new Message.Ping(1, 0, 0));
         assertThat(node.takeSent(Message.SyncRequest.class)).hasSize(1);
         assertThat(node.member(A).status()).as("a sender is alive").isEqualTo(MemberStatus.ALIVE);
     }
@@ -246,18 +247,18 @@ class SwimTest {
     @Test
     void aDifferingViewIsSyncedOnceNoNewRumorsArrive() {
         TestNode node = TestNode.withMembers(A);
-        node.receive(A, new Message.Ping(1, node.swim.viewHash()));
+        node.receive(A, new Message.Ping(1, node.swim.viewHash(), 0));
         node.sent.clear();
-        node.receive(A, new Message.Ping(1, 42));
+        node.receive(A, new Message.Ping(1, 42, 0));
         assertThat(node.takeSent(Message.SyncRequest.class))
                 .as("rumors may still arrive")
                 .isEmpty();
         node.run(400);
-        node.receive(A, new Message.Ping(2, node.swim.viewHash()));
+        node.receive(A, new Message.Ping(2, node.swim.viewHash(), 0));
         assertThat(node.takeSent(Message.SyncRequest.class)).as("equal views").isEmpty();
-        node.receive(A, new Message.Ping(3, 42));
+        node.receive(A, new Message.Ping(3, 42, 0));
         assertThat(node.takeSent(Message.SyncRequest.class)).hasSize(1);
-        node.receive(A, new Message.Ping(4, 42));
+        node.receive(A, new Message.Ping(4, 42, 0));
         assertThat(node.takeSent(Message.SyncRequest.class))
                 .as("no second request so soon")
                 .isEmpty();
@@ -296,17 +297,18 @@ class SwimTest {
                 .anySatisfy(
                         s -> {
                             assertThat(s.to()).isEqualTo(A.address());
-                            assertThat(s.rumors()).contains(new Rumor.Dead(A, 1, B, 1));
+                            assertThat(s.rumors())
+                                    .contains(new Rumor.Dead(A, 1, B, 1, NO_REPLY, null));
                         });
     }
 
     @Test
     void aRefutationIsSentAgainToAMemberThatMissedIt() {
         TestNode node = TestNode.withMembers(A, B);
-        node.receive(B, new Rumor.Suspect(SELF, 4, B));
+        node.receive(B, new Rumor.Suspect(SELF, 4, B, NO_REPLY));
         node.run(500);
         node.sent.clear();
-        node.receive(A, new Rumor.Suspect(SELF, 4, B));
+        node.receive(A, new Rumor.Suspect(SELF, 4, B, NO_REPLY));
         assertThat(node.sent).singleElement().returns(A.address(), TestNode.Sent::to);
         assertThat(node.sentRumors(Rumor.Alive.class)).containsExactly(new Rumor.Alive(SELF, 5));
         node.sent.clear();
@@ -319,13 +321,13 @@ class SwimTest {
         TestNode node = TestNode.withMembers(A, B);
         node.declareDead(A, B);
         node.sent.clear();
-        node.receive(A, new Message.Ping(1, 0), new Rumor.Dead(SELF, 1, A, 60));
+        node.receive(A, new Message.Ping(1, 0, 0), new Rumor.Dead(SELF, 1, A, 60, NO_REPLY, null));
         assertThat(node.sent)
                 .anySatisfy(
                         s ->
                                 assertThat(s.rumors())
                                         .contains(
-                                                new Rumor.Dead(A, 1, B, 0),
+                                                new Rumor.Dead(A, 1, B, 0, NO_REPLY, null),
                                                 new Rumor.Alive(SELF, 2)));
     }
 
@@ -343,7 +345,7 @@ class SwimTest {
         NodeId target = ping.to().equals(A.address()) ? A : B;
         long sequence = ((Message.Ping) ping.message()).sequence();
         node.now += 60_000 * TestNode.MILLI; // the process was paused for a minute
-        node.receive(target, new Message.Ack(sequence, 0));
+        node.receive(target, new Message.Ack(sequence, 0, 0));
         node.swim.advance(node.now);
         assertThat(node.member(A).status()).isEqualTo(MemberStatus.ALIVE);
         assertThat(node.member(B).status()).isEqualTo(MemberStatus.ALIVE);

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.swim;
 
+import static io.gossipdiscovery.model.FailureEvidence.NO_REPLY;
 import static io.gossipdiscovery.swim.TestNode.SELF;
 import static io.gossipdiscovery.swim.TestNode.metadata;
 import static io.gossipdiscovery.swim.TestNode.nodeId;
@@ -110,7 +111,7 @@ class SyncTest {
     @Test
     void suspicionsAreSentWithTheSyncReply() {
         TestNode node = withEqualView();
-        Rumor suspicion = new Rumor.Suspect(B, 1, A);
+        Rumor suspicion = new Rumor.Suspect(B, 1, A, NO_REPLY);
         node.receive(A, suspicion);
         node.sent.clear();
         node.receiveByTcp(A, differingRequest());
@@ -261,7 +262,7 @@ class SyncTest {
     @Test
     void aRepeatedSyncReplyIsNotAnsweredWithSuspicions() {
         TestNode node = withEqualView();
-        node.receive(A, new Rumor.Suspect(B, 1, A));
+        node.receive(A, new Rumor.Suspect(B, 1, A, NO_REPLY));
         Message.SyncRequest request = requestSync(node);
         receiveEmptyReply(node, request);
         assertThat(node.sentRumors(Rumor.Suspect.class)).isNotEmpty();
@@ -304,7 +305,7 @@ class SyncTest {
     private static Message.SyncRequest requestSync(TestNode node) {
         node.run(400);
         node.sent.clear();
-        node.receive(A, new Message.Ping(5, 42));
+        node.receive(A, new Message.Ping(5, 42, 0));
         return node.takeSent(Message.SyncRequest.class).get(0);
     }
 
@@ -342,7 +343,7 @@ class SyncTest {
     /** Returns a node that knows A and B, and whose view equals that of A. */
     private static TestNode withEqualView() {
         TestNode node = TestNode.withMembers(A, B);
-        node.receive(A, new Message.Ping(1, node.swim.viewHash()));
+        node.receive(A, new Message.Ping(1, node.swim.viewHash(), 0));
         node.sent.clear();
         return node;
     }
@@ -357,7 +358,7 @@ class SyncTest {
         node.sent.clear();
         node.swim.checkNow(node.now, member.address());
         List<Message.Ping> pings = node.takeSent(Message.Ping.class);
-        node.receive(member, new Message.Ack(pings.get(0).sequence(), node.swim.viewHash()));
+        node.receive(member, new Message.Ack(pings.get(0).sequence(), node.swim.viewHash(), 0));
         node.sent.clear();
     }
 }

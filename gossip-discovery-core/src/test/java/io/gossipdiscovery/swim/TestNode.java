@@ -1,5 +1,7 @@
 package io.gossipdiscovery.swim;
 
+import static io.gossipdiscovery.model.FailureEvidence.NO_REPLY;
+
 import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
@@ -93,9 +95,9 @@ final class TestNode implements Outbox, SwimListener {
 
     /** Makes the node consider a member dead. */
     void declareDead(NodeId member, NodeId reporter) {
-        receive(reporter, new Rumor.Suspect(member, 1, reporter));
+        receive(reporter, new Rumor.Suspect(member, 1, reporter, NO_REPLY));
         run(1_100);
-        receive(reporter, new Rumor.Dead(member, 1, reporter, 0));
+        receive(reporter, new Rumor.Dead(member, 1, reporter, 0, NO_REPLY, null));
     }
 
     /** A TCP connection to a member worked. */
@@ -160,7 +162,7 @@ final class TestNode implements Outbox, SwimListener {
                         && packet.transport() == TransportKind.UDP
                         && packet.targetGeneration() != WireFormat.ANY_GENERATION) {
                     NodeId target = new NodeId(packet.to(), packet.targetGeneration());
-                    receive(target, new Message.Ack(ping.sequence(), swim.viewHash()));
+                    receive(target, new Message.Ack(ping.sequence(), swim.viewHash(), 0));
                 }
             }
             all.addAll(sent);

@@ -71,7 +71,7 @@ class TransportTest {
     void packetsThatAreTooLargeAreNotSent() throws IOException {
         RecordingEnd one = end("127.0.0.1");
         one.send(TransportKind.UDP, one.address, new byte[UdpSocket.MAX_BYTES + 1]);
-        one.send(TransportKind.TCP, one.address, new byte[TcpTransport.MAX_BYTES + 1]);
+        one.send(TransportKind.TCP, one.address, new byte[Frame.MAX_BYTES + 1]);
         Await.until("dropped", () -> one.count("udp.dropped") == 1);
         Await.until("dropped", () -> one.count("tcp.dropped") == 1);
     }
@@ -154,7 +154,7 @@ class TransportTest {
         one.viewPackets = 100; // more than the socket buffers hold
         int length = WireFormat.MAX_TCP_BYTES;
         ByteBuffer request = ByteBuffer.allocate(8 + length);
-        request.putInt(TcpTransport.READER_PREAMBLE).putInt(length);
+        request.putInt(Frame.READER_PREAMBLE).putInt(length);
         guest(one, "127.0.0.2").getOutputStream().write(request.array());
         Await.until("the request arrives", () -> one.count("tcp.received") == 1);
         Await.until(
@@ -171,9 +171,8 @@ class TransportTest {
         one.viewPackets = 100;
         ByteBuffer packet = ByteBuffer.wrap(random(WireFormat.MAX_TCP_BYTES));
         Socket guest = guest(one, "127.0.0.2");
-        guest.getOutputStream()
-                .write(TcpTransport.frame(TcpTransport.READER_PREAMBLE, packet).array());
-        byte[] part = TcpTransport.frame(TcpTransport.PREAMBLE, packet).array();
+        guest.getOutputStream().write(Frame.of(Frame.READER_PREAMBLE, packet).array());
+        byte[] part = Frame.of(Frame.PREAMBLE, packet).array();
         for (int i = 0; i < 100; i++) {
             assertThat(guest.getInputStream().readNBytes(part.length)).isEqualTo(part);
         }

@@ -9,9 +9,9 @@ import io.gossipdiscovery.swim.membership.MemberChange;
 import io.gossipdiscovery.swim.membership.MemberList;
 import io.gossipdiscovery.swim.message.Message;
 import io.gossipdiscovery.swim.message.Packet;
+import io.gossipdiscovery.swim.runtime.LruMap;
 import io.gossipdiscovery.swim.runtime.SwimContext;
 
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
@@ -40,13 +40,7 @@ final class EventReceiver {
     private final MemberList members;
     private final PacketSender sender;
     private final Publisher publisher;
-    private final Map<NodeId, Feed> feeds =
-            new LinkedHashMap<>(16, 0.75f, true) {
-                @Override
-                protected boolean removeEldestEntry(Map.Entry<NodeId, Feed> eldest) {
-                    return size() > MAX_PUBLISHERS;
-                }
-            };
+    private final Map<NodeId, Feed> feeds = new LruMap<>(MAX_PUBLISHERS);
 
     EventReceiver(
             SwimContext context, MemberList members, PacketSender sender, Publisher publisher) {

@@ -7,6 +7,7 @@ import io.gossipdiscovery.swim.message.EventCodec;
 import io.gossipdiscovery.swim.message.Message;
 import io.gossipdiscovery.swim.message.Packet;
 import io.gossipdiscovery.swim.message.TransportKind;
+import io.gossipdiscovery.swim.runtime.LruMap;
 import io.gossipdiscovery.swim.runtime.SwimContext;
 import io.gossipdiscovery.swim.runtime.Timers.Timer;
 
@@ -50,7 +51,7 @@ public final class Questions {
     private final MemberList members;
     private final PacketSender sender;
     private final Map<Long, Asked> asked = new LinkedHashMap<>();
-    private final Map<Received, Message.@Nullable Answer> received = new LinkedHashMap<>();
+    private final Map<Received, Message.@Nullable Answer> received = new LruMap<>(MAX_RECEIVED);
 
     Questions(SwimContext context, MemberList members, PacketSender sender) {
         this.context = context;
@@ -123,9 +124,6 @@ public final class Questions {
             send(packet.transport() == TransportKind.TCP, packet.sender(), answer);
         } else if (!received.containsKey(key)) {
             received.put(key, null); // null until the application answers
-            if (received.size() > MAX_RECEIVED) {
-                received.remove(received.keySet().iterator().next());
-            }
             context.listeners()
                     .notify(listener -> listener.questionReceived(packet.sender(), question));
         }

@@ -131,7 +131,7 @@ public final class PacketSender {
     /** Pings whichever node runs at an address, in order to learn its id. */
     public void pingAddress(TransportKind transport, Address to) {
         PacketWriter packet = writer(transport);
-        Message ping = new Message.Ping(context.random().nextLong(), members.viewHash());
+        Message ping = new Message.Ping(context.random().nextLong(), members.viewHash(), 0);
         packet.begin(members.self().id(), WireFormat.ANY_GENERATION, ping);
         send(transport, to, packet);
     }

@@ -5,6 +5,7 @@ import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.swim.message.Rumor;
+import io.gossipdiscovery.swim.runtime.LruMap;
 import io.gossipdiscovery.swim.runtime.SwimContext;
 
 import org.jspecify.annotations.Nullable;
@@ -14,7 +15,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -40,7 +40,8 @@ public final class MemberList {
     private final Growth growth;
     private final Map<Address, MemberState> byAddress = new LinkedHashMap<>();
     private final List<MemberState> live = new ArrayList<>(); // without this node
-    private final Set<Address> formerAddresses = new LinkedHashSet<>();
+    private final Set<Address> formerAddresses =
+            Collections.newSetFromMap(new LruMap<>(MAX_FORMER_ADDRESSES));
     private final Queue<MemberChange> changes = new ArrayDeque<>();
     private final MemberState self;
     private long viewHash;
@@ -183,9 +184,6 @@ public final class MemberList {
         snapshots.clear();
         if (member.status() != MemberStatus.LEFT) {
             formerAddresses.add(member.address());
-            if (formerAddresses.size() > MAX_FORMER_ADDRESSES) {
-                formerAddresses.remove(formerAddresses.iterator().next());
-            }
         }
         changes.add(new MemberChange(member, member.snapshot(), null, null, false));
     }

@@ -49,10 +49,6 @@ public sealed interface Message {
      * @param heldVersion version of the receiver's metadata that the sender holds, 0 for none
      */
     record Ping(long sequence, long viewHash, long heldVersion) implements Message {
-        /** A ping from a node that holds no metadata of the receiver. */
-        public Ping(long sequence, long viewHash) {
-            this(sequence, viewHash, 0);
-        }
 
         @Override
         public Message transfer(Bytes bytes) {
@@ -78,10 +74,6 @@ public sealed interface Message {
      *     none
      */
     record Ack(long sequence, long viewHash, long heldVersion) implements Message {
-        /** An ack from a node that holds no metadata of the receiver. */
-        public Ack(long sequence, long viewHash) {
-            this(sequence, viewHash, 0);
-        }
 
         @Override
         public Message transfer(Bytes bytes) {

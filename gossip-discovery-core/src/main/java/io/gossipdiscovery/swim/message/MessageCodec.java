@@ -25,9 +25,9 @@ final class MessageCodec {
     private static final Map<Class<?>, Byte> TYPES = new HashMap<>();
 
     static {
-        add(1, new Message.Ping(0, 0));
+        add(1, new Message.Ping(0, 0, 0));
         add(2, new Message.PingRequest(0, Bytes.ANY_NODE));
-        add(3, new Message.Ack(0, 0));
+        add(3, new Message.Ack(0, 0, 0));
         add(4, new Message.Nack(0));
         add(5, new Message.Gossip());
         add(6, new Message.Announcement());

@@ -80,10 +80,6 @@ public sealed interface Rumor {
      */
     record Suspect(NodeId about, long incarnation, NodeId reporter, FailureEvidence evidence)
             implements StatusRumor {
-        /** Creates a rumor that the member is suspect because it did not reply to a probe. */
-        public Suspect(NodeId about, long incarnation, NodeId reporter) {
-            this(about, incarnation, reporter, FailureEvidence.NO_REPLY);
-        }
 
         @Override
         public MemberStatus status() {
@@ -116,10 +112,6 @@ public sealed interface Rumor {
             FailureEvidence evidence,
             @Nullable NodeId secondReporter)
             implements StatusRumor {
-        /** Creates a rumor that the member is dead because it did not reply to probes. */
-        public Dead(NodeId about, long incarnation, NodeId reporter, long ageSeconds) {
-            this(about, incarnation, reporter, ageSeconds, FailureEvidence.NO_REPLY, null);
-        }
 
         @Override
         public MemberStatus status() {

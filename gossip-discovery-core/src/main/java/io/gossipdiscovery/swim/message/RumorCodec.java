@@ -1,5 +1,7 @@
 package io.gossipdiscovery.swim.message;
 
+import static io.gossipdiscovery.model.FailureEvidence.NO_REPLY;
+
 import io.gossipdiscovery.model.Limits;
 
 import org.jspecify.annotations.Nullable;
@@ -30,8 +32,8 @@ public final class RumorCodec {
     private static final List<Rumor> EXAMPLES =
             List.of(
                     new Rumor.Alive(Bytes.ANY_NODE, 0),
-                    new Rumor.Suspect(Bytes.ANY_NODE, 0, Bytes.ANY_NODE),
-                    new Rumor.Dead(Bytes.ANY_NODE, 0, Bytes.ANY_NODE, 0),
+                    new Rumor.Suspect(Bytes.ANY_NODE, 0, Bytes.ANY_NODE, NO_REPLY),
+                    new Rumor.Dead(Bytes.ANY_NODE, 0, Bytes.ANY_NODE, 0, NO_REPLY, null),
                     new Rumor.Left(Bytes.ANY_NODE, 0, 0),
                     new Rumor.Metadata(Bytes.ANY_NODE, 0, new byte[0]),
                     new Rumor.MetadataVersion(Bytes.ANY_NODE, 0));

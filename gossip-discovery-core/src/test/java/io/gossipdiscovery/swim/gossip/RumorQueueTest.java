@@ -1,5 +1,6 @@
 package io.gossipdiscovery.swim.gossip;
 
+import static io.gossipdiscovery.model.FailureEvidence.NO_REPLY;
 import static io.gossipdiscovery.swim.TestContext.nodeId;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -32,9 +33,9 @@ class RumorQueueTest {
     @Test
     void aNewerRumorReplacesTheOldOneAboutAMember() {
         queue.add(new Rumor.Alive(nodeId(1, 1), 1));
-        queue.add(new Rumor.Suspect(nodeId(1, 1), 1, nodeId(2, 1)));
+        queue.add(new Rumor.Suspect(nodeId(1, 1), 1, nodeId(2, 1), NO_REPLY));
         assertThat(packet(1400, 9))
-                .containsExactly(new Rumor.Suspect(nodeId(1, 1), 1, nodeId(2, 1)));
+                .containsExactly(new Rumor.Suspect(nodeId(1, 1), 1, nodeId(2, 1), NO_REPLY));
     }
 
     @Test
@@ -62,9 +63,9 @@ class RumorQueueTest {
 
     @Test
     void aSuspicionIsSentLessOftenThanLastingRumors() {
-        queue.add(new Rumor.Suspect(nodeId(1, 1), 1, nodeId(2, 1)));
+        queue.add(new Rumor.Suspect(nodeId(1, 1), 1, nodeId(2, 1), NO_REPLY));
         queue.add(new Rumor.Alive(nodeId(3, 1), 2));
-        Rumor dead = new Rumor.Dead(nodeId(4, 1), 1, nodeId(2, 1), 0);
+        Rumor dead = new Rumor.Dead(nodeId(4, 1), 1, nodeId(2, 1), 0, NO_REPLY, null);
         Rumor metadata = new Rumor.MetadataVersion(nodeId(5, 1), 1);
         queue.add(dead);
         queue.add(metadata);
@@ -75,7 +76,7 @@ class RumorQueueTest {
 
     @Test
     void aRumorThatThePacketContainsAlreadyCountsAsSent() {
-        queue.add(new Rumor.Suspect(nodeId(1, 1), 1, nodeId(2, 1)));
+        queue.add(new Rumor.Suspect(nodeId(1, 1), 1, nodeId(2, 1), NO_REPLY));
         queue.add(new Rumor.MetadataVersion(nodeId(1, 1), 1));
         assertThat(packet(1400, 1, 1, nodeId(1, 1).address()))
                 .containsExactly(new Rumor.MetadataVersion(nodeId(1, 1), 1));

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.swim.message;
 
+import static io.gossipdiscovery.model.FailureEvidence.NO_REPLY;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.model.Address;
@@ -73,9 +75,9 @@ class GoldenBytesTest {
     void rumors() {
         String node = "040a0000011f0a0102030405060708";
         String ipv6Node = "0620010db800000000000000000000000700500000000000000009";
-        assertThat(hex(RumorCodec.encode(new Rumor.Suspect(NODE, 1, IPV6_NODE))))
+        assertThat(hex(RumorCodec.encode(new Rumor.Suspect(NODE, 1, IPV6_NODE, NO_REPLY))))
                 .isEqualTo("022c" + node + "01" + ipv6Node + "00");
-        assertThat(hex(RumorCodec.encode(new Rumor.Dead(NODE, 1, NODE, 200))))
+        assertThat(hex(RumorCodec.encode(new Rumor.Dead(NODE, 1, NODE, 200, NO_REPLY, null))))
                 .isEqualTo("0322" + node + "01" + node + "c80100");
         Rumor.Dead proven =
                 new Rumor.Dead(NODE, 1, NODE, 0, FailureEvidence.CONNECTION_REFUSED, IPV6_NODE);

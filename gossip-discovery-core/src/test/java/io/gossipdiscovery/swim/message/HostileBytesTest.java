@@ -1,5 +1,7 @@
 package io.gossipdiscovery.swim.message;
 
+import static io.gossipdiscovery.model.FailureEvidence.NO_REPLY;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
@@ -17,7 +19,9 @@ class HostileBytesTest {
     @Test
     void aTruncatedPacketIsRejectedUnlessItEndsAfterARumor() {
         List<Rumor> rumors =
-                List.of(new Rumor.Suspect(Samples.A, 3, Samples.B), new Rumor.Alive(Samples.B, 1));
+                List.of(
+                        new Rumor.Suspect(Samples.A, 3, Samples.B, NO_REPLY),
+                        new Rumor.Alive(Samples.B, 1));
         for (Message message : Samples.messages()) {
             byte[] whole = Samples.packet(message, rumors);
             int withoutRumors = Samples.packet(message, List.of()).length;
@@ -40,7 +44,7 @@ class HostileBytesTest {
     @Test
     void aSingleFlippedBitIsNoticed() {
         byte[] packet =
-                Samples.packet(new Message.Ping(1, 2), List.of(new Rumor.Alive(Samples.B, 1)));
+                Samples.packet(new Message.Ping(1, 2, 0), List.of(new Rumor.Alive(Samples.B, 1)));
         for (int bit = 0; bit < packet.length * 8; bit++) {
             byte[] altered = packet.clone();
             altered[bit / 8] ^= (byte) (1 << bit % 8);
@@ -81,7 +85,7 @@ class HostileBytesTest {
 
     @Test
     void eachInvalidHeaderFieldHasItsOwnRejection() {
-        byte[] packet = Samples.packet(new Message.Ping(1, 2), List.of());
+        byte[] packet = Samples.packet(new Message.Ping(1, 2, 0), List.of());
         assertThat(readWith(packet, 0, 'H')).isEqualTo(Rejection.FOREIGN);
         assertThat(readWith(packet, 2, 9)).isEqualTo(Rejection.VERSION);
         assertThat(readWith(packet, 3, 77)).isEqualTo(Rejection.TYPE);

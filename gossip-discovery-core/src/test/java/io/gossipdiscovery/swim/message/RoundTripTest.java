@@ -61,7 +61,7 @@ class RoundTripTest {
     @Test
     void aPacketNeverExceedsItsLimit() {
         PacketWriter writer = new PacketWriter(Samples.CLUSTER, 100);
-        writer.begin(Samples.A, 1, new Message.Ping(1, 1));
+        writer.begin(Samples.A, 1, new Message.Ping(1, 1, 0));
         assertThat(writer.hasRumors()).isFalse();
         byte[] rumor = RumorCodec.encode(new Rumor.Alive(Samples.A, 1));
         int fitting = writer.room() / rumor.length;

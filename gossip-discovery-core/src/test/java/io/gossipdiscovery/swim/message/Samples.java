@@ -29,10 +29,10 @@ final class Samples {
 
     static List<Message> messages() {
         return List.of(
-                new Message.Ping(1, -2),
+                new Message.Ping(1, -2, 0),
                 new Message.Ping(1, -2, 300),
                 new Message.PingRequest(3, B),
-                new Message.Ack(Long.MIN_VALUE, 5),
+                new Message.Ack(Long.MIN_VALUE, 5, 0),
                 new Message.Ack(Long.MIN_VALUE, 5, WireFormat.MAX_COUNTER),
                 new Message.Nack(-6),
                 new Message.Gossip(),

@@ -61,11 +61,9 @@ public final class CallOutcomes implements LoadBalancerLifecycle<Object, Object,
         if (called == null) {
             return;
         }
-        if (outcome.getThrowable() == null) {
-            ejection.callFailures().succeeded(called);
-        }
         Throwable exception = outcome.getThrowable();
         if (exception == null) {
+            ejection.callFailures().succeeded(called);
             ejection.readmit(called);
             return;
         }

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.fuzzing;
 
+import static io.gossipdiscovery.model.FailureEvidence.NO_REPLY;
+
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.FailureEvidence;
 import io.gossipdiscovery.model.Instance;
@@ -67,7 +69,7 @@ final class Packets {
         List<Rumor> rumors =
                 List.of(
                         new Rumor.Alive(OTHER, 1),
-                        new Rumor.Suspect(SELF, 1, PEER),
+                        new Rumor.Suspect(SELF, 1, PEER, NO_REPLY),
                         new Rumor.Dead(OTHER, 1, PEER, 0, FailureEvidence.CONNECTION_REFUSED, SELF),
                         new Rumor.Left(OTHER, 1, 0),
                         new Rumor.Metadata(PEER, 1, MetadataCodec.encode(metadata())),

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.conversations;
 
+import static io.gossipdiscovery.model.FailureEvidence.NO_REPLY;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.config.GossipConfig;
@@ -209,8 +211,8 @@ final class ConversationCommands {
         Rumor rumor =
                 switch (words.get(1).toLowerCase(Locale.ROOT)) {
                     case "alive" -> new Rumor.Alive(about, number);
-                    case "suspect" -> new Rumor.Suspect(about, number, sender);
-                    case "dead" -> new Rumor.Dead(about, number, sender, 0);
+                    case "suspect" -> new Rumor.Suspect(about, number, sender, NO_REPLY);
+                    case "dead" -> new Rumor.Dead(about, number, sender, 0, NO_REPLY, null);
                     case "left" -> new Rumor.Left(about, number, 0);
                     case "generation" -> new Rumor.Alive(new NodeId(about.address(), number), 1);
                     default -> new Rumor.Metadata(about, number, forgedMetadata(number));

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.orders;
 
+import static io.gossipdiscovery.model.FailureEvidence.NO_REPLY;
+
 import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
@@ -227,10 +229,10 @@ final class ThreeNodes {
     }
 
     static Rumor suspicion(int about, int reporter) {
-        return new Rumor.Suspect(firstId(about), 1, firstId(reporter));
+        return new Rumor.Suspect(firstId(about), 1, firstId(reporter), NO_REPLY);
     }
 
     static Rumor death(int about, int reporter) {
-        return new Rumor.Dead(firstId(about), 1, firstId(reporter), 0);
+        return new Rumor.Dead(firstId(about), 1, firstId(reporter), 0, NO_REPLY, null);
     }
 }

@@ -57,7 +57,7 @@ public class Operations {
     private static final NodeId SELF = id(0);
     private static final NodeId OTHER = id(1);
 
-    private final Message ping = new Message.Ping(42, 43);
+    private final Message ping = new Message.Ping(42, 43, 0);
     private final PacketReader reader = new PacketReader(CLUSTER);
     private final PacketWriter writer = new PacketWriter(CLUSTER, BUDGET_BYTES);
     private byte[][] rumors;

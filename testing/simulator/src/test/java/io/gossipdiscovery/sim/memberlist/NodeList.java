@@ -1,5 +1,7 @@
 package io.gossipdiscovery.sim.memberlist;
 
+import static io.gossipdiscovery.model.FailureEvidence.NO_REPLY;
+
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
@@ -236,7 +238,7 @@ final class NodeList {
         self.incarnation = Math.max(self.incarnation, incarnation) + 1;
         awareness.add(1);
         listener.suspicionRefuted(
-                new Rumor.Suspect(self.id, incarnation, self.id), self.incarnation);
+                new Rumor.Suspect(self.id, incarnation, self.id, NO_REPLY), self.incarnation);
         listener.memberChanged(before, self.member());
         broadcasts.add(aliveMessage(self));
     }
