@@ -70,6 +70,7 @@ public final class Benchmarks {
         all.put("cost", List.of(new StarterCost(Launch.ONE_JAR)));
         all.put("cost-extracted", List.of(new StarterCost(Launch.EXTRACTED)));
         all.put("cost-cds", List.of(new StarterCost(Launch.CDS)));
+        all.put("cost-aot-cache", List.of(new StarterCost(Launch.AOT_CACHE)));
         all.put("micro", List.of(new MicroBenchmarks()));
         return all;
     }

@@ -14,7 +14,13 @@ public enum Launch {
     /** Runs the application from Spring Boot's extracted layout. */
     EXTRACTED,
     /** Runs the extracted layout with an archive for class data sharing. */
-    CDS;
+    CDS,
+    /** Runs the extracted layout with the ahead-of-time cache of Java 25 and later. */
+    AOT_CACHE;
+
+    boolean isAvailable() {
+        return this != AOT_CACHE || Runtime.version().feature() >= 25;
+    }
 
     /**
      * Creates the files that this launch needs, and returns the JVM arguments that use them.
@@ -24,24 +30,22 @@ public enum Launch {
     List<String> prepare(String name, List<String> properties)
             throws IOException, InterruptedException {
         Path jar = this == ONE_JAR ? AppProcess.jar(name) : extract(name);
-        if (this != CDS) {
+        if (this == ONE_JAR || this == EXTRACTED) {
             return List.of("-jar", jar.toString());
         }
-        Path archive = jar.resolveSibling("app.jsa");
+        Path archive = jar.resolveSibling("classes");
         Files.deleteIfExists(archive);
-        List<String> training =
-                List.of(
-                        "-XX:ArchiveClassesAtExit=" + archive,
-                        "-Xlog:cds=error",
-                        "-jar",
-                        jar.toString());
+        String create = this == CDS ? "-XX:ArchiveClassesAtExit=" : "-XX:AOTCacheOutput=";
+        List<String> training = List.of(create + archive, "-Xlog:disable", "-jar", jar.toString());
         try (AppProcess app = AppProcess.start(name, training, properties)) {
             app.port();
             app.process().terminate();
             app.process().awaitEnd();
         }
-        // Without -Xshare:on, the JVM silently ignores an archive that it cannot use.
-        return List.of("-Xshare:on", "-XX:SharedArchiveFile=" + archive, "-jar", jar.toString());
+        // Without "on", the JVM silently ignores an archive that it cannot use.
+        return this == CDS
+                ? List.of("-Xshare:on", "-XX:SharedArchiveFile=" + archive, "-jar", jar.toString())
+                : List.of("-XX:AOTMode=on", "-XX:AOTCache=" + archive, "-jar", jar.toString());
     }
 
     private static Path extract(String name) throws IOException, InterruptedException {

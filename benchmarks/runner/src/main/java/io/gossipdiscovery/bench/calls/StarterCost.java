@@ -12,6 +12,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.ToDoubleFunction;
@@ -28,6 +29,9 @@ public record StarterCost(Launch launch) implements Benchmark {
 
     @Override
     public List<Row> run() throws Exception {
+        if (!launch.isAvailable()) {
+            return List.of(new Row(launch.name(), "skipped: needs Java 25"));
+        }
         List<String> gossip = launch.prepare("gossip", properties());
         List<String> actuator = launch.prepare("actuator", properties());
         List<String> plain = launch.prepare("plain", properties());
@@ -50,11 +54,11 @@ public record StarterCost(Launch launch) implements Benchmark {
         return Row.of(
                 launch + ": " + what,
                 "%s; the starter adds %s, together with Actuator %s",
-                median(rounds, it -> value.applyAsDouble(it.gossip)),
-                median(
+                summary(rounds, it -> value.applyAsDouble(it.gossip)),
+                summary(
                         rounds,
                         it -> value.applyAsDouble(it.gossip) - value.applyAsDouble(it.actuator)),
-                median(
+                summary(
                         rounds,
                         it -> value.applyAsDouble(it.gossip) - value.applyAsDouble(it.plain)));
     }
@@ -88,11 +92,15 @@ public record StarterCost(Launch launch) implements Benchmark {
         }
     }
 
-    /** Returns the median, and the range of the middle half. */
-    private static String median(List<Round> rounds, ToDoubleFunction<Round> value) {
+    /** Returns the median, the range of the middle half, and the mean with its standard error. */
+    private static String summary(List<Round> rounds, ToDoubleFunction<Round> value) {
         double[] sorted = rounds.stream().mapToDouble(value).sorted().toArray();
         int count = sorted.length;
-        return "%.2f (%.2f to %.2f)"
-                .formatted(sorted[count / 2], sorted[count / 4], sorted[count * 3 / 4]);
+        double mean = Arrays.stream(sorted).average().orElseThrow();
+        double squares = Arrays.stream(sorted).map(it -> (it - mean) * (it - mean)).sum();
+        double error = Math.sqrt(squares / (count - 1) / count);
+        return "%.2f (%.2f to %.2f; mean %.2f +- %.2f)"
+                .formatted(
+                        sorted[count / 2], sorted[count / 4], sorted[count * 3 / 4], mean, error);
     }
 }
