@@ -159,13 +159,13 @@ public final class NodeReader {
         synchronized (cipher) {
             request = cipher.encrypt(TransportKind.TCP, writer.finish());
         }
-        socket.getOutputStream().write(Frame.of(Frame.READER_PREAMBLE, request).array());
+        socket.getOutputStream().write(Frame.QUERY.wrap(request).array());
     }
 
     private Packet readPacket(DataInputStream in, Address from) throws IOException {
         int preamble = in.readInt();
         int length = in.readInt();
-        if (preamble != Frame.PREAMBLE || length < 0 || length > Frame.MAX_BYTES) {
+        if (Frame.of(preamble) != Frame.PACKET || length < 0 || length > Frame.MAX_BYTES) {
             throw new IOException("it is no gossip node");
         }
         ByteBuffer packet = ByteBuffer.wrap(in.readNBytes(length));

@@ -8,7 +8,7 @@ import java.util.List;
  * @param mode whether a node without a key may use non-loopback addresses
  * @param keys keys of the cluster, each as 32 random bytes in base64. The node encrypts with the
  *     first one and accepts all. If the list contains the word {@code plain}, the node also accepts
- *     unencrypted packets
+ *     unencrypted packets. If that word is first, the node sends without encryption
  * @param keyFile file with one key per line, instead of {@code keys}. The node reads it again when
  *     it changes. Empty for none
  */

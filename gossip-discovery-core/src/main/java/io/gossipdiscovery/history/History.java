@@ -52,8 +52,8 @@ public final class History implements SwimListener {
     private static final Duration DISAGREES_AFTER = Duration.ofSeconds(10);
 
     /**
-     * How long after a member change to ignore peers whose member list differs from this node's.
-     * Such differences are normal until gossip has spread the change.
+     * For this time after a member change, differences between member lists are not recorded. They
+     * are normal until gossip has spread the change.
      */
     private static final Duration QUIET = Duration.ofSeconds(2);
 

@@ -9,8 +9,8 @@ import java.time.Instant;
  * Something that happened in the cluster, as one node saw it. Immutable.
  *
  * @param at when the event happened; for an event with a duration, when it ended
- * @param member the affected member, reduced to its main service to save memory; null if the event
- *     is about this node
+ * @param member the affected member, with only the service instance that it registered first; null
+ *     if the event is about this node
  * @param evidence why the member was suspect or dead; null for other events
  * @param duration length of the outage, pause or other condition that just ended; otherwise null
  * @param detail depends on {@code kind}: the previous application version (RESTARTED), the
@@ -45,7 +45,9 @@ public record ClusterEvent(
         RETURNED,
         /** The member failed and recovered too often, so callers avoid it. */
         FLAPPING,
-        /** The member's main service became DOWN or OUT_OF_SERVICE, or returned to UP. */
+        /**
+         * The instance that the member registered first became DOWN, OUT_OF_SERVICE or UP again.
+         */
         STATUS,
         /** This application stopped calling an instance, because a call failed. */
         EJECTED,

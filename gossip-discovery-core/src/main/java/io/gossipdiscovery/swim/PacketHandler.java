@@ -200,8 +200,8 @@ final class PacketHandler {
     }
 
     /**
-     * If this node lists a peer as SUSPECT, DEAD or LEFT although it has just sent a packet, tells
-     * the peer so. The peer can then announce that it is alive.
+     * Sends a peer its own status if that is SUSPECT, DEAD or LEFT here. Called after a packet from
+     * the peer, which can then announce that it is alive.
      */
     private void sendStatusIfSuspect(NodeId node) {
         MemberState member = members.get(node.address());

@@ -15,7 +15,7 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 
 /**
- * An accepted TCP connection that reads one packet. It then closes, unless it is a lifeline. A
+ * An accepted TCP connection that reads one packet. It then answers a query, or just closes. Only a
  * lifeline stays open, so that the peer sees it break if this process crashes. The buffer grows
  * only as data arrives, so a forged length header cannot waste memory.
  */
@@ -52,25 +52,21 @@ final class InboundConnection extends LoopSocket<SocketChannel> {
     }
 
     private void read() throws IOException {
-        server.dataReceived(this);
+        server.markActive(this);
         int bytes;
         while ((bytes = socket().read(frame)) > 0) {
             if (frame.position() < Frame.HEADER_BYTES) {
                 continue;
             }
-            int preamble = frame.getInt(0);
+            Frame kind = Frame.of(frame.getInt(0));
             int length = frame.getInt(Integer.BYTES);
-            boolean isKnown =
-                    preamble == Frame.PREAMBLE
-                            || preamble == Frame.LIFELINE_PREAMBLE
-                            || preamble == Frame.READER_PREAMBLE;
-            if (!isKnown || length < 0 || length > Frame.MAX_BYTES) {
-                reject(isKnown ? Rejection.OVERSIZED : Rejection.FOREIGN);
+            if (kind == null || length < 0 || length > Frame.MAX_BYTES) {
+                reject(kind != null ? Rejection.OVERSIZED : Rejection.FOREIGN);
                 return;
             }
             int total = Frame.HEADER_BYTES + length;
             if (frame.position() >= total) {
-                handlePacket(preamble, frame.slice(Frame.HEADER_BYTES, length));
+                handlePacket(kind, frame.slice(Frame.HEADER_BYTES, length));
                 return;
             }
             if (!frame.hasRemaining()) {
@@ -86,17 +82,17 @@ final class InboundConnection extends LoopSocket<SocketChannel> {
         waitFor(NioIoOps.READ);
     }
 
-    private void handlePacket(int preamble, ByteBuffer packet) throws IOException {
-        boolean isLifeline = preamble == Frame.LIFELINE_PREAMBLE;
+    private void handlePacket(Frame kind, ByteBuffer packet) throws IOException {
+        boolean isLifeline = kind == Frame.LIFELINE;
         if (isLifeline && !server.acquireLifeline(this)) {
             reject(Rejection.CAPACITY);
             return;
         }
-        server.received(packet);
-        if (preamble == Frame.READER_PREAMBLE) {
+        server.countPacket(packet);
+        if (kind == Frame.QUERY) {
             step = Step.ANSWER;
             for (ByteBuffer part : server.listener().viewRequested(from, packet)) {
-                answer.add(Frame.of(Frame.PREAMBLE, part));
+                answer.add(Frame.PACKET.wrap(part));
             }
             writeAnswer();
             return;
@@ -132,7 +128,7 @@ final class InboundConnection extends LoopSocket<SocketChannel> {
         return from.withPort(1).equals(other.from.withPort(1));
     }
 
-    boolean isUnfinished() {
+    boolean isReading() {
         return step == Step.READ;
     }
 
@@ -144,7 +140,7 @@ final class InboundConnection extends LoopSocket<SocketChannel> {
 
     /** Closes the connection. If its packet was not handled yet, counts the packet as rejected. */
     void reject(Rejection reason) {
-        if (isUnfinished()) {
+        if (isReading()) {
             server.listener().packetRejected(from, reason);
         }
         close();

@@ -99,9 +99,8 @@ final class OutboundConnections {
 
         Connection(Address to, ByteBuffer packet, boolean isLifeline) {
             super(OutboundConnections.this.eventLoop);
-            int preamble = isLifeline ? Frame.LIFELINE_PREAMBLE : Frame.PREAMBLE;
             this.to = to;
-            this.frame = Frame.of(preamble, packet);
+            this.frame = (isLifeline ? Frame.LIFELINE : Frame.PACKET).wrap(packet);
             this.isLifeline = isLifeline;
         }
 

@@ -94,7 +94,7 @@ final class TcpServer extends LoopSocket<ServerSocketChannel> {
     }
 
     /** Counts a received packet. */
-    void received(ByteBuffer packet) {
+    void countPacket(ByteBuffer packet) {
         eventLoop.counters().add(Count.TCP_RECEIVED, 1);
         eventLoop.counters().add(Count.TCP_BYTES_RECEIVED, Frame.HEADER_BYTES + packet.remaining());
     }
@@ -109,7 +109,7 @@ final class TcpServer extends LoopSocket<ServerSocketChannel> {
         if (isHostFull || inbound.size() >= limits.inbound()) {
             Optional<InboundConnection> idle =
                     inbound.stream()
-                            .filter(InboundConnection::isUnfinished)
+                            .filter(InboundConnection::isReading)
                             .filter(other -> !isHostFull || other.isFromSameHost(connection))
                             .findFirst();
             if (idle.isEmpty()) {
@@ -124,7 +124,7 @@ final class TcpServer extends LoopSocket<ServerSocketChannel> {
      * Records that a connection received data. When connections must be closed to make room, the
      * most recently active one is closed last.
      */
-    void dataReceived(InboundConnection connection) {
+    void markActive(InboundConnection connection) {
         if (inbound.remove(connection)) {
             inbound.add(connection);
         }

@@ -153,8 +153,7 @@ class TransportTest {
         RecordingEnd two = end("127.0.0.2");
         one.viewPackets = 100; // more than the socket buffers hold
         int length = WireFormat.MAX_TCP_BYTES;
-        ByteBuffer request = ByteBuffer.allocate(8 + length);
-        request.putInt(Frame.READER_PREAMBLE).putInt(length);
+        ByteBuffer request = Frame.QUERY.wrap(ByteBuffer.allocate(length));
         guest(one, "127.0.0.2").getOutputStream().write(request.array());
         Await.until("the request arrives", () -> one.count("tcp.received") == 1);
         Await.until(
@@ -171,8 +170,8 @@ class TransportTest {
         one.viewPackets = 100;
         ByteBuffer packet = ByteBuffer.wrap(random(WireFormat.MAX_TCP_BYTES));
         Socket guest = guest(one, "127.0.0.2");
-        guest.getOutputStream().write(Frame.of(Frame.READER_PREAMBLE, packet).array());
-        byte[] part = Frame.of(Frame.PREAMBLE, packet).array();
+        guest.getOutputStream().write(Frame.QUERY.wrap(packet).array());
+        byte[] part = Frame.PACKET.wrap(packet).array();
         for (int i = 0; i < 100; i++) {
             assertThat(guest.getInputStream().readNBytes(part.length)).isEqualTo(part);
         }

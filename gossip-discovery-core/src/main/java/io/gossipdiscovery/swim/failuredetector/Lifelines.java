@@ -31,8 +31,8 @@ final class Lifelines {
     static final long UPDATE_DELAY_NANOS = 250_000_000L;
 
     /**
-     * During a burst of joins, choosing which members to monitor is delayed by this time multiplied
-     * by the cluster size.
+     * During a burst of joins, choosing which members to monitor is delayed further, by this time
+     * multiplied by the cluster size.
      */
     private static final long GROWTH_DELAY_NANOS = 10_000_000L;
 

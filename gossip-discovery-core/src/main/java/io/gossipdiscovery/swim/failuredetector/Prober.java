@@ -38,7 +38,7 @@ final class Prober {
 
     /**
      * While a change spreads through a large cluster, replies are slow. The ping timeout is then
-     * multiplied by cluster size / this number.
+     * multiplied by cluster size / this number, up to {@link #BUSY_CLUSTER_FACTOR}.
      */
     private static final int MEMBERS_PER_TIMEOUT = 256;
 
@@ -67,7 +67,7 @@ final class Prober {
      */
     private static final int NEEDED_ANSWERS = 2;
 
-    /** Number of probe intervals for which a refused connection or a reply counts as recent. */
+    /** Number of probe intervals that {@link #isRefusalCredible} looks back. */
     private static final int RECENT_INTERVALS = 2;
 
     private final SwimContext context;

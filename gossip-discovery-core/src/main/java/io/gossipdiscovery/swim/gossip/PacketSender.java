@@ -137,8 +137,8 @@ public final class PacketSender {
     }
 
     /**
-     * Answers the first ping of a node that wants to join. The reply tells it this node's {@link
-     * NodeId}, and is kept small because the source address may be spoofed.
+     * Answers a ping that was sent to an address, for example by a joining node. The reply contains
+     * this node's {@link NodeId}, and is kept small because the source address may be spoofed.
      */
     public void introduce(Packet request) {
         NodeId to = request.sender();

@@ -37,7 +37,7 @@ public final class Contact {
      * either UDP or TCP. Diagnostic clients read these times to find connection problems.
      */
     public static final class Traffic {
-        /** When this node last pinged the member. A reply resets it to {@link Timers#NEVER}. */
+        /** When the latest unanswered ping was sent, or {@link Timers#NEVER} if there is none. */
         public long unansweredNanos = Timers.NEVER;
 
         /** When a packet of the member last arrived. */

@@ -10,7 +10,7 @@ import io.gossipdiscovery.swim.runtime.TokenBucket;
  * sees it as growing, because it learns of all members at once.
  */
 final class Growth {
-    /** More joins per second than this count as a burst, so the protocol reduces load. */
+    /** More joins per second than this make {@link #isGrowing} true. */
     private static final int ARRIVALS_PER_SECOND = 10;
 
     /** Minimum time for which {@link #isGrowing} stays true after a burst of joins. */
@@ -18,7 +18,7 @@ final class Growth {
 
     /**
      * After a burst of joins, {@link #isGrowing} stays true for {@link #MIN_NANOS}, plus this time
-     * multiplied by the cluster size.
+     * multiplied by the cluster size, up to {@link #MAX_NANOS}.
      */
     private static final long NANOS_PER_MEMBER = 10_000_000L;
 

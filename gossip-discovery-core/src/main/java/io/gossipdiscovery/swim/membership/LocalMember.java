@@ -186,7 +186,8 @@ public final class LocalMember {
     }
 
     /**
-     * Returns whether the number leaves room for a higher one below {@link NodeId#MAX_GENERATION}.
+     * Returns whether a node could still replace an id that has this generation by a higher one.
+     * Only forged ids are too close to {@link NodeId#MAX_GENERATION} for that.
      */
     static boolean canBeExceeded(long generation) {
         return generation <= NodeId.MAX_GENERATION - MAX_GENERATION_STEP;

@@ -98,7 +98,10 @@ public final class MemberState {
         return suspicion;
     }
 
-    /** What this node learned from its own contact with the member. */
+    /**
+     * Returns when the member last answered or failed this node's probes, and whether TCP to it
+     * works.
+     */
     public Contact contact() {
         if (contact == null) {
             contact = new Contact();

@@ -25,8 +25,8 @@ public final class Membership {
     static final long NANOS_PER_SECOND = 1_000_000_000L;
 
     /**
-     * Seconds to remember a forged death report whose version is so high that the real node cannot
-     * outbid it. The node counts as dead until the report is forgotten.
+     * Seconds to remember a forged death report whose {@link NodeId#generation} is so high that the
+     * real node cannot override it. The node counts as dead until the report is forgotten.
      */
     private static final long IRREFUTABLE_SECONDS = 10;
 

@@ -96,9 +96,8 @@ public sealed interface Message {
     record Gossip() implements Message {}
 
     /**
-     * Marks a packet whose rumors (updates about members) the sender sends directly to all members,
-     * so receivers need not pass them on. It has no fields because the rumors are part of the
-     * enclosing {@link Packet}.
+     * Tells the receiver not to pass on the rumors in this packet, because the sender has already
+     * sent them to all members.
      */
     record Announcement() implements Message {}
 
@@ -320,10 +319,11 @@ public sealed interface Message {
     record PublisherEnded(NodeId publisher, long latest, long ageMillis) implements EventItem {}
 
     /**
-     * A subscriber's acknowledgement of all events before {@code next}, and request for the rest.
+     * Tells a publisher that all events before {@code next} have arrived, and requests the rest.
      *
-     * @param next number of the first missing event, or 0 if the subscriber has received none yet
-     * @param ageMillis the subscriber's uptime. A new subscriber gets no events older than that
+     * @param next number of the first missing event, or 0 if the subscriber does not know yet where
+     *     to start
+     * @param ageMillis the subscriber's uptime. It gets no events published before it started
      */
     record EventRequest(long next, long ageMillis) implements Message {
         @Override

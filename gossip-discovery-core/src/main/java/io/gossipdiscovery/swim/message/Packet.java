@@ -10,8 +10,8 @@ import java.util.List;
  *
  * @param from the source address; behind NAT this differs from the sender's own address
  * @param sender the sender's id as stated in the header
- * @param targetGeneration start time in the receiver's id, which lets a restarted node drop packets
- *     meant for its previous run; or {@link WireFormat#ANY_GENERATION}
+ * @param targetGeneration the receiver's {@link NodeId#generation}, which lets a restarted node
+ *     drop packets meant for its previous run; or {@link WireFormat#ANY_GENERATION}
  */
 public record Packet(
         TransportKind transport,

@@ -28,8 +28,8 @@ public final class PacketWriter {
     /**
      * Starts a new packet by writing its header and message. Rumors can be added afterwards.
      *
-     * @param targetGeneration the start time in the receiver's id ({@link NodeId#generation}), or
-     *     {@link WireFormat#ANY_GENERATION} if only its address is known
+     * @param targetGeneration the receiver's {@link NodeId#generation}, or {@link
+     *     WireFormat#ANY_GENERATION} if only its address is known
      */
     public void begin(NodeId sender, long targetGeneration, Message message) {
         hasRumors = false;

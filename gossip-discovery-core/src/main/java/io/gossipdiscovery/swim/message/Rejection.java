@@ -34,7 +34,7 @@ public enum Rejection {
     COUNTER_TOO_HIGH,
     /** The packet exceeds the maximum size for the transport (UDP or TCP) by which it arrived. */
     OVERSIZED,
-    /** Addressed to another process at this address, such as the one before a restart. */
+    /** The packet was meant for another process at this address, for example before a restart. */
     WRONG_GENERATION,
     /**
      * The packet's sender has this node's own address, for example because this node is in its own

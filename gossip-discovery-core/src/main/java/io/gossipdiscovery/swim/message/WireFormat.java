@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 /**
  * Constants of the wire format. Big-endian; lengths precede their data; {@code varint} is unsigned
  * LEB128. See {@code docs/reference/wire-format.md}. The numbers below are sizes in bytes. A
- * generation is the start time of a process.
+ * generation distinguishes the processes that have run at one address.
  *
  * <pre>
  * packet  = magic 2 · version 1 · type 1 · checksum 4 · cluster tag 8 · sender node

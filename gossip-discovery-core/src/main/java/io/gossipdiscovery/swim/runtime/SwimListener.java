@@ -51,7 +51,7 @@ public interface SwimListener {
      */
     default void memberDeclaredDead(Rumor.Dead dead, boolean isOurDecision) {}
 
-    /** This node refutes a rumor that it is suspect, is dead or has left. */
+    /** Called when this node corrects a rumor that it is suspect, is dead or has left. */
     default void suspicionRefuted(Rumor.StatusRumor suspicion, long newIncarnation) {}
 
     /** This node's rating of its own health changed: 0 is healthy, higher is worse. */

@@ -18,10 +18,7 @@ public final class Timers {
      */
     public static final long NEVER = Long.MIN_VALUE / 2;
 
-    /**
-     * After a timer fires late, the machine counts as overloaded for its delay multiplied by this
-     * factor.
-     */
+    /** A timer that fires 1 ms late makes the machine count as overloaded for this many ms. */
     private static final int BUSY_FACTOR = 10;
 
     private final TreeMap<Timer, Runnable> timers = new TreeMap<>();

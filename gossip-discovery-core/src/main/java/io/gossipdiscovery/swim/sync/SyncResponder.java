@@ -96,7 +96,8 @@ final class SyncResponder {
      * Answers a sync request by sending the members on which the two nodes differ. Uses several
      * packets if necessary, but never splits one {@link Difference} across packets.
      *
-     * @return false if nothing was sent because the answer is too large for UDP and needs TCP
+     * @return false if nothing was sent because the answer does not fit into {@link
+     *     #MAX_UDP_PACKETS} UDP packets
      */
     private boolean answer(
             TransportKind transport,
@@ -153,8 +154,8 @@ final class SyncResponder {
 
     /**
      * Encodes the status of each member that the other node may lack, and the metadata of the live
-     * ones. Once the metadata exceeds {@code maxMetadataBytes} in total, only its version number is
-     * included, to keep the reply small.
+     * ones. After {@code maxMetadataBytes} of metadata, the remaining members get only a version
+     * number.
      */
     private List<byte[]> rumors(Difference difference, long maxMetadataBytes) {
         List<byte[]> rumors = new ArrayList<>();
