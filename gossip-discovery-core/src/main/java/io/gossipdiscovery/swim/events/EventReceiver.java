@@ -144,11 +144,8 @@ final class EventReceiver {
     }
 
     /**
-     * Returns the milliseconds since a timestamp of {@code Timers.elapsedNanos}. 0 gives the
-     * uptime.
-     *
-     * @param sinceNanos a time measured from this node's start, so passing 0 returns the node's
-     *     uptime
+     * Returns the milliseconds since a timestamp of {@code Timers.elapsedNanos}. For 0, the result
+     * is the uptime.
      */
     private long ageMillis(long sinceNanos) {
         return TimeUnit.NANOSECONDS.toMillis(context.timers().elapsedNanos() - sinceNanos);
