@@ -137,8 +137,9 @@ public final class PacketSender {
     }
 
     /**
-     * Answers a ping that was sent to an address, for example by a joining node. The reply contains
-     * this node's {@link NodeId}, and is kept small because the source address may be spoofed.
+     * Answers a ping from a node that knows only this node's address, such as a joining node. The
+     * reply contains this node's {@link NodeId}, and is kept small because the source address may
+     * be spoofed.
      */
     public void introduce(Packet request) {
         NodeId to = request.sender();

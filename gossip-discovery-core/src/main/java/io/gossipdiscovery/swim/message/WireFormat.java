@@ -36,10 +36,7 @@ public final class WireFormat {
      */
     public static final long MAX_COUNTER = 1L << 62;
 
-    /**
-     * A sync request compares the members in at least 2<sup>6</sup> groups (buckets), with one hash
-     * each.
-     */
+    /** Base-2 logarithm of the minimum number of groups in which a sync compares the members. */
     public static final int MIN_BUCKET_BITS = 6;
 
     public static final int MAX_BUCKET_BITS = 9;
