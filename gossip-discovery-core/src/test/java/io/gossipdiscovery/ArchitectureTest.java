@@ -49,7 +49,8 @@ class ArchitectureTest {
                     "io.gossipdiscovery.swim.message",
                     "io.gossipdiscovery.config",
                     "io.gossipdiscovery.model.messaging",
-                    "io.gossipdiscovery.model");
+                    "io.gossipdiscovery.model",
+                    "io.gossipdiscovery.model.text");
 
     /** These packages get time and randomness as arguments, and have no threads. */
     private static final String[] PURE = {
