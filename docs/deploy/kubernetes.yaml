@@ -38,6 +38,8 @@ spec:
     spec:
       # Must be longer than drain (2 s), Spring's shutdown (30 s) and leaving (1 s) together.
       terminationGracePeriodSeconds: 40
+      securityContext:
+        fsGroup: 1000    # lets the application read the key file, whatever its user
       containers:
         - name: orders
           image: example/orders:1
@@ -90,3 +92,4 @@ spec:
         - name: gossip-key
           secret:
             secretName: shop-gossip
+            defaultMode: 0440

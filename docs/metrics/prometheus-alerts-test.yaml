@@ -16,6 +16,12 @@ tests:
         values: 2x60
       - series: gossip_members{gossip_cluster="shop", status="dead", job="stock", instance="b"}
         values: 1x60
+      - series: gossip_encryption{gossip_cluster="shop", status="on", job="cart", instance="a"}
+        values: 1x60
+      - series: gossip_encryption{gossip_cluster="shop", status="unprotected", job="cart", instance="a"}
+        values: 0x60
+      - series: gossip_encryption{gossip_cluster="shop", status="off", job="stock", instance="b"}
+        values: 1x60
       - series: gossip_isolated{gossip_cluster="shop", job="cart", instance="a"}
         values: 0x60
       - series: gossip_isolated{gossip_cluster="shop", job="stock", instance="b"}
@@ -72,6 +78,8 @@ tests:
         values: 0+1x30
       - series: gossip_failures_total{gossip_cluster="shop", job="cart", instance="a"}
         values: 0x10 1x20
+      - series: gossip_encryption{gossip_cluster="shop", status="unprotected", job="cart", instance="a"}
+        values: 0x10 1x20
     promql_expr_test:
       - expr: sum by (alertname, instance) (ALERTS{alertstate="firing"})
         eval_time: 30m
@@ -81,6 +89,7 @@ tests:
           - { labels: '{alertname="GossipNodeIsolated", instance="c"}', value: 1 }
           - { labels: '{alertname="GossipNodeUnreached", instance="a"}', value: 1 }
           - { labels: '{alertname="GossipInstanceUnreachable", instance="a"}', value: 1 }
+          - { labels: '{alertname="GossipNodeUnprotected", instance="a"}', value: 1 }
           - { labels: '{alertname="GossipNodeSlow", instance="a"}', value: 1 }
           - { labels: '{alertname="GossipPacketsRejected", instance="a"}', value: 1 }
           - { labels: '{alertname="GossipNodeFailed", instance="a"}', value: 1 }

@@ -53,6 +53,15 @@ groups:
           summary: "Callers cannot connect to {{ $labels.job }} at {{ $labels.instance }}"
           description: "The application is running. Check gossip.discovery.registration.host, gossip.discovery.registration.port and the firewall."
 
+      - alert: GossipNodeUnprotected
+        expr: gossip_encryption{status="unprotected"} == 1
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.job }} at {{ $labels.instance }} accepts packets that are not encrypted"
+          description: "Everybody who reaches its port can redirect calls. Set gossip.discovery.security.key, and remove 'plain' from the keys."
+
       - alert: GossipNodeSlow
         expr: increase(gossip_refutations_total[10m]) >= 3
         labels:

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.config;
 
+import io.gossipdiscovery.model.Address;
+
 /**
  * Where a node listens, and where others find it.
  *
@@ -24,5 +26,15 @@ public record BindConfig(
 
     public BindConfig withPorts(int first, int last) {
         return new BindConfig(address, first, last, advertisedAddress, advertisedPort);
+    }
+
+    /**
+     * Returns whether only this machine can reach the node.
+     *
+     * @throws IllegalArgumentException if one of the addresses is not an IP address
+     */
+    public boolean isLoopback() {
+        return Address.of(address, 1).isLoopback()
+                && (advertisedAddress.isBlank() || Address.of(advertisedAddress, 1).isLoopback());
     }
 }

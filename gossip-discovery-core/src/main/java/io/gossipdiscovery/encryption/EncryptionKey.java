@@ -23,6 +23,10 @@ public final class EncryptionKey {
      */
     public static final EncryptionKey PLAIN = new EncryptionKey(0, new byte[1]);
 
+    /** Advice for messages. No message contains a key, because logs are stored and shared. */
+    public static final String HOW_TO_CREATE =
+            "This command creates a key: openssl rand -base64 32";
+
     /** The configuration value that selects {@link #PLAIN} (no encryption). */
     private static final String PLAIN_TEXT = "plain";
 
@@ -48,7 +52,6 @@ public final class EncryptionKey {
      *
      * @param cluster cluster name; the AES key is derived from both the secret and this name
      * @throws IllegalArgumentException if the text is not a valid key. The message omits the text
-     *     and suggests a newly generated key
      */
     public static EncryptionKey parse(String text, String cluster) {
         if (text.equals(PLAIN_TEXT)) {
@@ -62,7 +65,7 @@ public final class EncryptionKey {
         }
         if (secret.length != SECRET_BYTES) {
             throw new IllegalArgumentException(
-                    "must be 32 random bytes in base64, such as this new key: " + generate());
+                    "must be 32 random bytes in base64. " + HOW_TO_CREATE);
         }
         int mark = 1 + (derive(secret, "mark")[0] & 0xff) % 255;
         return new EncryptionKey(mark, derive(secret, "packets of " + cluster));

@@ -28,9 +28,8 @@ public record KeyRing(List<EncryptionKey> keys) {
                         .toList();
         if (keys.stream().map(EncryptionKey::mark).distinct().count() < keys.size()) {
             throw new IllegalArgumentException(
-                    "must have another mark, but two have the same by chance. Replace the new key,"
-                            + " for example by this one: "
-                            + EncryptionKey.generate());
+                    "must have another mark, but two have the same by chance. Replace the new key. "
+                            + EncryptionKey.HOW_TO_CREATE);
         }
         return new KeyRing(keys);
     }
@@ -40,9 +39,16 @@ public record KeyRing(List<EncryptionKey> keys) {
         return keys.get(0);
     }
 
-    /** Returns the last key of the list, which is where operators add a new key. */
-    EncryptionKey last() {
-        return keys.get(keys.size() - 1);
+    /**
+     * Returns one byte that stands for the keys after the first: the sum of their marks. {@code
+     * plain} counts with the mark of the first key, so that each additional entry changes the sum.
+     */
+    int otherMarks() {
+        int sum = 0;
+        for (EncryptionKey key : keys.subList(1, keys.size())) {
+            sum += (key == EncryptionKey.PLAIN ? first() : key).mark();
+        }
+        return sum & 0xff;
     }
 
     /** Whether this node accepts packets that are not encrypted. */

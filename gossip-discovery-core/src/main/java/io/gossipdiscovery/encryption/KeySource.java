@@ -1,5 +1,6 @@
 package io.gossipdiscovery.encryption;
 
+import io.gossipdiscovery.config.BindConfig;
 import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.config.SecurityConfig;
 
@@ -8,7 +9,9 @@ import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -22,12 +25,14 @@ public final class KeySource {
 
     private final SecurityConfig config;
     private final String cluster;
+    private final BindConfig bind;
     private List<String> latest = List.of();
     private String problem = "";
 
     public KeySource(GossipConfig config) {
         this.config = config.security();
         this.cluster = config.cluster();
+        this.bind = config.bind();
     }
 
     /**
@@ -51,10 +56,15 @@ public final class KeySource {
     }
 
     /**
-     * Reloads the cipher's keys when the key file changes. An invalid file is logged and ignored.
+     * Warns if the node is not protected, and reloads the cipher's keys when the key file changes.
+     * An invalid file is logged and ignored.
      */
     public void watch(ScheduledExecutorService executor, PacketCipher cipher) {
+        if (isUnprotected(cipher.keys())) {
+            warnAboutPlain();
+        }
         if (!config.keyFile().isBlank()) {
+            warnIfAllCanRead();
             executor.scheduleWithFixedDelay(
                     () -> update(cipher), INTERVAL_SECONDS, INTERVAL_SECONDS, TimeUnit.SECONDS);
         }
@@ -64,8 +74,12 @@ public final class KeySource {
         try {
             if (!texts().equals(latest)) {
                 KeyRing keys = read();
+                boolean wasClosed = !cipher.keys().acceptsPlain();
                 cipher.setKeys(keys);
                 log.info("Read new keys: {}. Encrypts with the first, accepts all", keys.keys());
+                if (isUnprotected(keys) || wasClosed && keys.acceptsPlain()) {
+                    warnAboutPlain();
+                }
             }
             problem = "";
         } catch (IllegalArgumentException e) {
@@ -77,15 +91,49 @@ public final class KeySource {
         }
     }
 
+    /** Returns whether, with these keys, other machines can send packets without knowing a key. */
+    public boolean isUnprotected(KeyRing keys) {
+        return keys.acceptsPlain() && !bind.isLoopback();
+    }
+
+    private void warnAboutPlain() {
+        log.warn(
+                "This node accepts packets that are not encrypted. Everybody who reaches its port at {} can redirect calls. {}",
+                bind.address(),
+                config.hasKey()
+                        ? "As soon as all nodes encrypt, remove 'plain' from " + place()
+                        : "Set security.key on all nodes");
+    }
+
+    private void warnIfAllCanRead() {
+        try {
+            if (Files.getPosixFilePermissions(Path.of(config.keyFile()))
+                    .contains(PosixFilePermission.OTHERS_READ)) {
+                log.warn(
+                        "All users of this machine may read the file in security.key-file. Use chmod o-r, or defaultMode on Kubernetes");
+            }
+        } catch (IOException | UnsupportedOperationException e) {
+            log.debug(
+                    "Cannot read the permissions of the key file: {}",
+                    e.getClass().getSimpleName());
+        }
+    }
+
     private List<String> texts() {
         if (config.keyFile().isBlank()) {
             return config.keys();
         }
         try {
             return Files.readAllLines(Path.of(config.keyFile()));
-        } catch (IOException e) {
+        } catch (IOException | InvalidPathException e) {
+            // Leaves out the exception, which contains the name of the file. That may be a key by
+            // mistake.
             throw new IllegalArgumentException(
-                    "Cannot read " + place() + " (" + e + "). Create it, or correct its name", e);
+                    "Cannot read "
+                            + place()
+                            + " ("
+                            + e.getClass().getSimpleName()
+                            + "). Create it, or correct its name");
         }
     }
 

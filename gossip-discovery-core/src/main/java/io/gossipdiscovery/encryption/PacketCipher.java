@@ -21,11 +21,11 @@ import javax.crypto.spec.GCMParameterSpec;
  * Encrypts and decrypts the packets of one node with AES-256-GCM. Accepts each packet only once.
  *
  * <pre>
- * "GS" | key id (1 byte) | id of last key (1) | session (8) | counter (4) | ciphertext | tag (12)
+ * "GS" | key id (1 byte) | other keys (1) | session (8) | counter (4) | ciphertext | tag (12)
  * </pre>
  *
- * <p>The last key is the one at the end of the sender's key list. New keys are added there, so
- * during a key rotation it shows whether the sender has the new key.
+ * <p>The byte for the other keys is {@link KeyRing#otherMarks}. During a key rotation, the two
+ * bytes show whether the sender has the same list of keys as the receiver.
  *
  * <p>The nonce is a random session id plus a packet counter. UDP and TCP use separate sessions, so
  * that a slow TCP packet is not mistaken for a replay after many newer UDP packets.
@@ -42,7 +42,7 @@ public final class PacketCipher {
 
     private static final int HEADER_BYTES = 16;
     private static final int KEY_AT = 2;
-    private static final int LAST_KEY_AT = 3;
+    private static final int OTHER_KEYS_AT = 3;
     private static final int NONCE_AT = 4;
     private static final int NONCE_BYTES = 12;
     private static final int TAG_BYTES = 12;
@@ -59,11 +59,8 @@ public final class PacketCipher {
     /** Packet numbers already received, by the sender's session id. Used to reject replays. */
     private final Map<Long, ReplayWindow> sessions = new LruMap<>(MAX_SENDERS);
 
-    /**
-     * For each peer, the id of the key at the end of its configured key list, as stated in its
-     * packets. During a key rotation, this shows which peers do not have the updated list yet.
-     */
-    private final Map<Address, Integer> lastKeys =
+    /** For each peer, the two bytes about its list of keys from its latest packet. */
+    private final Map<Address, Integer> peerKeys =
             Collections.synchronizedMap(new LruMap<>(MAX_SENDERS));
 
     private final Cipher encryption = cipher();
@@ -96,16 +93,19 @@ public final class PacketCipher {
     }
 
     /**
-     * Returns whether a peer's list of encryption keys ends with the same key as this node's list.
-     * During a key rotation, this shows whether the peer has the new key. Thread-safe.
+     * Returns whether the latest encrypted packet of a peer shows the same keys as this node has.
+     * False if no such packet has arrived. Thread-safe.
      */
-    public boolean hasLastKey(Address node) {
-        return lastKeys.getOrDefault(node, -1) == keys.last().mark();
+    public boolean hasSameKeys(Address node) {
+        KeyRing own = keys;
+        return peerKeys.getOrDefault(node, -1)
+                == (own.first().mark() << Byte.SIZE | own.otherMarks());
     }
 
     /** Encrypts a packet, or returns it unchanged if this node is set to send plaintext. */
     public ByteBuffer encrypt(TransportKind transport, ByteBuffer packet) {
-        EncryptionKey key = keys.first();
+        KeyRing own = keys;
+        EncryptionKey key = own.first();
         if (key == EncryptionKey.PLAIN) {
             return packet;
         }
@@ -114,7 +114,7 @@ public final class PacketCipher {
         ByteBuffer.wrap(encrypted)
                 .putShort(MAGIC)
                 .put((byte) key.mark())
-                .put((byte) keys.last().mark())
+                .put((byte) own.otherMarks())
                 .put((transport == TransportKind.UDP ? udp : tcp).nextNonce());
         PacketPrefix.copyContent(packet, encrypted, HEADER_BYTES);
         try {
@@ -156,7 +156,7 @@ public final class PacketCipher {
             sessions.put(session, arrived);
         }
         arrived.add(number);
-        lastKeys.put(arrived.sender, encrypted[LAST_KEY_AT] & 0xff);
+        peerKeys.put(arrived.sender, ByteBuffer.wrap(encrypted).getShort(KEY_AT) & 0xffff);
         return decrypted;
     }
 
@@ -212,7 +212,7 @@ public final class PacketCipher {
                 key.aes(),
                 new GCMParameterSpec(TAG_BYTES * Byte.SIZE, packet, NONCE_AT, NONCE_BYTES));
         cipher.updateAAD(
-                new byte[] {packet[KEY_AT], packet[LAST_KEY_AT], (byte) transport.ordinal()});
+                new byte[] {packet[KEY_AT], packet[OTHER_KEYS_AT], (byte) transport.ordinal()});
     }
 
     private static boolean startsWith(ByteBuffer packet, short magic) {

@@ -46,17 +46,16 @@ final class BindAddress {
                     advertised.host());
         }
         SecurityConfig security = config.security();
-        boolean isLocal = address.isLoopback() && advertised.isLoopback();
-        if (!isLocal && !security.hasKey() && security.mode() == SecurityMode.AUTO) {
+        if (!bind.isLoopback() && !security.hasKey() && security.mode() == SecurityMode.AUTO) {
             throw new StartFailedException(
                     NOT_SECURED,
                     null,
                     "%s can be reached from other machines, but this node has no key. Set"
-                            + " security.key to the key of the cluster, such as this new one: %s."
+                            + " security.key to the key of the cluster."
                             + " Or set bind.address to 127.0.0.1. Or, if the network is protected"
-                            + " otherwise, set security.mode to none",
+                            + " otherwise, set security.mode to none. %s",
                     address.isLoopback() ? advertised.host() : address.host(),
-                    EncryptionKey.generate());
+                    EncryptionKey.HOW_TO_CREATE);
         }
     }
 

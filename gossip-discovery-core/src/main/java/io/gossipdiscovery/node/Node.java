@@ -3,6 +3,7 @@ package io.gossipdiscovery.node;
 import io.gossipdiscovery.config.ClusterSettings;
 import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.encryption.EncryptionKey;
+import io.gossipdiscovery.encryption.KeyRing;
 import io.gossipdiscovery.encryption.KeySource;
 import io.gossipdiscovery.encryption.KeyWarnings;
 import io.gossipdiscovery.encryption.PacketCipher;
@@ -155,12 +156,6 @@ public final class Node implements ProtocolDriver.Owner, SwimListener {
         keySource.watch(threads.background(), cipher);
         messaging.answer(OwnState.QUESTION, question -> OwnState.answer(this));
         log.info("Node {} started in cluster '{}'", view.self().address(), config.cluster());
-        if (cipher.keys().acceptsPlain() && !view.self().address().isLoopback()) {
-            log.warn(
-                    "This node accepts packets that are not encrypted. Everybody who reaches port {}"
-                            + " can redirect calls. Set security.key on all nodes",
-                    transport.port());
-        }
     }
 
     public GossipConfig config() {
@@ -217,16 +212,20 @@ public final class Node implements ProtocolDriver.Owner, SwimListener {
     }
 
     public EncryptionStatus encryption() {
-        List<EncryptionKey> keys = cipher.keys().keys();
+        KeyRing ring = cipher.keys();
+        List<EncryptionKey> keys = ring.keys();
+        boolean hasKey = !keys.equals(List.of(EncryptionKey.PLAIN));
         List<Address> withoutLastKey =
                 view.members().stream()
-                        .filter(member -> keys.size() > 1 && member.status().isLive())
+                        .filter(member -> hasKey && member.status().isLive())
                         .map(member -> member.id().address())
                         .filter(address -> !address.equals(view.self().address()))
-                        .filter(address -> !cipher.hasLastKey(address))
+                        .filter(address -> !cipher.hasSameKeys(address))
                         .toList();
         return new EncryptionStatus(
-                keys.stream().map(EncryptionKey::toString).toList(), withoutLastKey);
+                keys.stream().map(EncryptionKey::toString).toList(),
+                withoutLastKey,
+                keySource.isUnprotected(ring));
     }
 
     public boolean isUnreached() {

@@ -12,11 +12,14 @@ import io.gossipdiscovery.swim.message.Rejection;
 import io.gossipdiscovery.swim.message.TransportKind;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 
@@ -115,10 +118,10 @@ class PacketCipherTest {
     void aNodeKnowsWhoHasTheNextKey() {
         receiver.setKeys(KeyRing.parse(List.of(OLD, NEW), "shop"));
         receiver.decrypt(TransportKind.UDP, sender.encrypt(TransportKind.UDP, packet));
-        assertThat(receiver.hasLastKey(SENDER.address())).isFalse();
+        assertThat(receiver.hasSameKeys(SENDER.address())).isFalse();
         sender.setKeys(KeyRing.parse(List.of(OLD, NEW), "shop"));
         receiver.decrypt(TransportKind.UDP, sender.encrypt(TransportKind.UDP, packet));
-        assertThat(receiver.hasLastKey(SENDER.address())).isTrue();
+        assertThat(receiver.hasSameKeys(SENDER.address())).isTrue();
     }
 
     @Test
@@ -129,23 +132,44 @@ class PacketCipherTest {
         receiver.decrypt(TransportKind.UDP, sender.encrypt(TransportKind.UDP, packet));
         receiver.decrypt(TransportKind.TCP, late);
         receiver.decrypt(TransportKind.UDP, sender.encrypt(TransportKind.UDP, packet));
-        assertThat(receiver.hasLastKey(SENDER.address())).isTrue();
+        assertThat(receiver.hasSameKeys(SENDER.address())).isTrue();
     }
 
     @Test
     void aNodeKnowsWhoStillEncryptsWithTheOldList() {
         receiver.setKeys(KeyRing.parse(List.of(OLD, "plain"), "shop"));
         receiver.decrypt(TransportKind.UDP, sender.encrypt(TransportKind.UDP, packet));
-        assertThat(receiver.hasLastKey(SENDER.address())).isFalse();
+        assertThat(receiver.hasSameKeys(SENDER.address())).isFalse();
         sender.setKeys(KeyRing.parse(List.of(OLD, "plain"), "shop"));
         receiver.decrypt(TransportKind.UDP, sender.encrypt(TransportKind.UDP, packet));
-        assertThat(receiver.hasLastKey(SENDER.address())).isTrue();
+        assertThat(receiver.hasSameKeys(SENDER.address())).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"N, N O", "N, N plain", "N O, O N", "N T, N O T", "N T, N plain T", "N O, T O"})
+    void aNodeKnowsWhoHasAnyOtherListOfKeys(String own, String other) {
+        receiver.setKeys(keys(own + " O T"));
+        sender.setKeys(keys(other));
+        receiver.decrypt(TransportKind.UDP, sender.encrypt(TransportKind.UDP, packet));
+
+        receiver.setKeys(keys(own));
+        assertThat(receiver.hasSameKeys(SENDER.address())).isFalse();
+        receiver.setKeys(keys(other));
+        assertThat(receiver.hasSameKeys(SENDER.address())).isTrue();
+    }
+
+    /** Reads a list of the new key N, the old key O and a third key T. */
+    private static KeyRing keys(String names) {
+        Map<String, String> keys = Map.of("N", NEW, "O", OLD, "T", "I".repeat(43) + "=");
+        return KeyRing.parse(
+                Stream.of(names.split(" ")).map(it -> keys.getOrDefault(it, it)).toList(), "shop");
     }
 
     @Test
     void anInvalidKeyIsNotRepeatedInTheError() {
         assertThatThrownBy(() -> EncryptionKey.parse("secret", "shop"))
-                .hasMessageContaining("32 random bytes in base64, such as this new key: ")
+                .hasMessageContaining("32 random bytes in base64")
+                .hasMessageEndingWith("openssl rand -base64 32")
                 .hasMessageNotContaining("secret");
     }
 
@@ -159,7 +183,8 @@ class PacketCipherTest {
                         .findFirst()
                         .orElseThrow();
         assertThatThrownBy(() -> KeyRing.parse(List.of(OLD, same), "shop"))
-                .hasMessageContaining("Replace the new key");
+                .hasMessageContaining("Replace the new key")
+                .hasMessageEndingWith("openssl rand -base64 32");
         assertThat(KeyRing.parse(List.of(OLD, OLD), "shop").keys()).hasSize(1);
     }
 

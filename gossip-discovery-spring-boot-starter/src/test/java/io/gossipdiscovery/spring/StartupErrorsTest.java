@@ -17,11 +17,29 @@ import java.net.ServerSocket;
 /** Texts that users read if their application does not start. */
 @ExtendWith(OutputCaptureExtension.class)
 class StartupErrorsTest {
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
-                "bind.address=10.1.2.3|bind.address is 10.1.2.3|gossip.discovery.security.key: ",
+                "bind.address=10.1.2.3|openssl rand -base64 32",
+                "security.key=${GOSSIP_KEY}|GOSSIP_KEY is not set",
+                "security.key=KEY,${NEXT_KEY}|NEXT_KEY is not set",
+                "security.key-file=${KEY_FILE}|KEY_FILE is not set",
+                "security.key=KEY KEY|openssl rand -base64 32",
+                "security.key-file=KEY|Cannot read the file"
+            })
+    void noErrorAboutTheKeyContainsAKey(String setting, String text, CapturedOutput output) {
+        startFails("gossip.discovery." + setting.replaceAll("\\bKEY\\b", "A".repeat(43) + "="));
+
+        assertThat(output.getAll()).contains(text).doesNotContainPattern("[A-Za-z0-9+/]{43}=");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "bind.address=10.1.2.3|bind.address is 10.1.2.3|gossip.discovery.security.key",
                 "service-name=bad_name|service-name is 'bad_name'|letters, digits",
                 "registration.health-group=nonsense|registration.health-group is 'nonsense'|group.nonsense.include"
             })

@@ -4,6 +4,7 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.spring.actuator.SelfReport.Encryption;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -40,6 +41,7 @@ public final class GossipMeters implements MeterBinder {
         bindCluster(registry);
         bindReachability(registry);
         bindHealth(registry);
+        bindEncryption(registry);
         bindCost(registry);
         bindRejections(registry);
         bindThrottled(registry, "bytes_per_second", "gossip.throttled");
@@ -105,6 +107,16 @@ public final class GossipMeters implements MeterBinder {
         counter("gossip.failures", "failures")
                 .description("Events that the node skipped because of an error in its code")
                 .register(registry);
+    }
+
+    private void bindEncryption(MeterRegistry registry) {
+        for (Encryption status : Encryption.values()) {
+            gauge("gossip.encryption", running -> Encryption.of(running) == status ? 1 : 0)
+                    .tag("status", text(status))
+                    .description(
+                            "1 for the present status of encryption: on, off (loopback only) or unprotected")
+                    .register(registry);
+        }
     }
 
     private void bindCost(MeterRegistry registry) {

@@ -3,6 +3,7 @@ package io.gossipdiscovery.spring.actuator;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.EncryptionStatus;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeActivity;
 import io.gossipdiscovery.model.NodeActivity.Minute;
@@ -53,10 +54,11 @@ public record SelfReport(
         UNPROTECTED;
 
         static Encryption of(GossipDiscovery running) {
-            if (!running.encryption().acceptsPlain()) {
+            EncryptionStatus status = running.encryption();
+            if (!status.acceptsPlain()) {
                 return ON;
             }
-            return running.self().address().isLoopback() ? OFF : UNPROTECTED;
+            return status.isUnprotected() ? UNPROTECTED : OFF;
         }
     }
 

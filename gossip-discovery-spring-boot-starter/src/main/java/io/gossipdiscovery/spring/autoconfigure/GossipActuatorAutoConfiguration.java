@@ -14,7 +14,6 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.autoconfigure.info.ConditionalOnEnabledInfoContributor;
-import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.info.InfoContributor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -49,14 +48,6 @@ public final class GossipActuatorAutoConfiguration {
                 node,
                 registry.getIfAvailable(),
                 ejection.getIfAvailable(() -> new OutlierEjection(Duration.ZERO)));
-    }
-
-    /** Masks the cluster's encryption keys even if the actuator shows all other values. */
-    @Bean
-    @ConditionalOnMissingBean(name = "gossipKeySanitizer")
-    SanitizingFunction gossipKeySanitizer() {
-        return SanitizingFunction.sanitizeValue()
-                .ifKeyContains("gossip.discovery.security.key", "gossip_discovery_security_key");
     }
 
     @Bean

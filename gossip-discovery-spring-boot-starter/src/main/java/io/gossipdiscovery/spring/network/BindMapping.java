@@ -121,17 +121,16 @@ public final class BindMapping {
         }
     }
 
-    /** Returns the suggested fixes for a missing encryption key, including a generated key. */
+    /** Returns the suggested fixes for a missing encryption key. */
     private static String withoutKey(String property) {
         return """
                 Do one of these:
-                - Encrypt packets: set the key of your other applications. If there is none yet, set \
-                this new one in all of them:
-                    gossip.discovery.security.key: %s
+                - Encrypt packets: set gossip.discovery.security.key to the same key in all \
+                applications. %s
                 - Stay on this machine: remove %s.
                 - Send packets without encryption: set gossip.discovery.security.mode to 'none'. \
                 Everybody who reaches the port can then redirect calls."""
-                .formatted(EncryptionKey.generate(), property);
+                .formatted(EncryptionKey.HOW_TO_CREATE, property);
     }
 
     /**

@@ -4,18 +4,26 @@ import static io.gossipdiscovery.spring.settings.GossipDiscoveryProperties.PREFI
 
 import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.config.SecurityConfig;
+import io.gossipdiscovery.encryption.EncryptionKey;
 import io.gossipdiscovery.encryption.KeySource;
 import io.gossipdiscovery.spring.settings.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.settings.InvalidGossipPropertyException;
 
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Maps and validates the encryption settings. Error messages never contain a configured key. */
 final class SecurityMapping {
+    /** A placeholder that Spring has left in a value, because it found no such property. */
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([\\w.-]+)}");
+
     private SecurityMapping() {}
 
     static SecurityConfig toConfig(GossipDiscoveryProperties.Security set) {
         String keyFile = set.keyFile() == null ? "" : set.keyFile();
+        set.key().forEach(key -> requireResolved("security.key", key));
+        requireResolved("security.key-file", keyFile);
         return explained("security", () -> new SecurityConfig(set.mode(), set.key(), keyFile));
     }
 
@@ -23,6 +31,20 @@ final class SecurityMapping {
     static void requireValidKeys(GossipConfig config) {
         boolean isFile = !config.security().keyFile().isBlank();
         explained(isFile ? "security.key-file" : "security.key", new KeySource(config)::read);
+    }
+
+    private static void requireResolved(String property, String value) {
+        Matcher placeholder = PLACEHOLDER.matcher(value);
+        if (placeholder.find()) {
+            String name = placeholder.group(1);
+            throw new InvalidGossipPropertyException(
+                    PREFIX + "." + property,
+                    "refers to ${" + name + "}, but " + name + " is not set",
+                    "Set "
+                            + name
+                            + ". All applications of a cluster need the same key. "
+                            + EncryptionKey.HOW_TO_CREATE);
+        }
     }
 
     /** Runs {@code creation}. If it rejects a value, throws an error that names the property. */

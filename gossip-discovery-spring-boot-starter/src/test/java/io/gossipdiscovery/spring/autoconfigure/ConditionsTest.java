@@ -8,6 +8,7 @@ import io.gossipdiscovery.spring.actuator.GossipEndpoint;
 import io.gossipdiscovery.spring.actuator.GossipHealthIndicator;
 import io.gossipdiscovery.spring.actuator.GossipInfoContributor;
 import io.gossipdiscovery.spring.actuator.GossipMeters;
+import io.gossipdiscovery.spring.actuator.KeySanitizer;
 import io.gossipdiscovery.spring.discovery.DiscoveryEvents;
 import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
 import io.gossipdiscovery.spring.discovery.GossipReactiveDiscoveryClient;
@@ -138,14 +139,18 @@ class ConditionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"gossip.discovery.enabled", "spring.cloud.discovery.enabled"})
-    void eachMainSwitchDisablesEverything(String property) {
+    void eachMainSwitchDisablesEverythingButHidingTheKeys(String property) {
         web.withPropertyValues(property + "=false")
                 .run(
                         context -> {
                             assertThat(context).hasNotFailed();
                             assertThat(context.getBeansOfType(Object.class).values())
-                                    .extracting(bean -> bean.getClass().getPackageName())
-                                    .noneMatch(name -> name.startsWith("io.gossipdiscovery"));
+                                    .<Class<?>>extracting(Object::getClass)
+                                    .filteredOn(
+                                            type -> type.getName().startsWith("io.gossipdiscovery"))
+                                    .containsExactlyInAnyOrder(
+                                            KeySanitizer.class,
+                                            GossipKeySanitizerAutoConfiguration.class);
                         });
     }
 

@@ -215,7 +215,7 @@ class ConfigMappingTest {
                 "advertise.port=-1|advertise.port is invalid|within these bounds",
                 "seeds=198.51.100.8:1|bind.address is 127.0.0.1, which only this machine|the seeds",
                 "seeds=[fd00::8]:1|seeds cannot be reached from gossip.discovery.bind|Use IPv4 for",
-                "security.key=secret|security.key is invalid|such as this new key: ",
+                "security.key=secret|security.key is invalid|openssl rand -base64 32",
                 "security.key-file=/none|security.key-file is invalid|Cannot read the file",
                 "cluster=|cluster is invalid|remove it to use the default",
                 "probe.timeout=1ms|probe is invalid: probe.timeout must be|within these bounds",
@@ -244,17 +244,17 @@ class ConfigMappingTest {
     }
 
     @Test
-    void anAddressBeyondLoopbackWithoutAKeyIsRefusedWithANewKeyToCopy() {
+    void anAddressBeyondLoopbackWithoutAKeyIsRefusedWithEachFix() {
         InvalidGossipPropertyException refusal =
                 catchThrowableOfType(
                         InvalidGossipPropertyException.class, () -> map("bind.address=10.0.0.7"));
 
-        String copied =
-                refusal.fix().replaceAll("(?s).*gossip.discovery.security.key: (\\S+).*", "$1");
-        assertThat(map("bind.address=10.0.0.7", "security.key=" + copied).security().keys())
-                .containsExactly(copied);
         assertThat(refusal.fix())
-                .contains("remove gossip.discovery.bind.address", "security.mode to 'none'");
+                .contains(
+                        "gossip.discovery.security.key",
+                        "openssl rand -base64 32",
+                        "remove gossip.discovery.bind.address",
+                        "security.mode to 'none'");
     }
 
     @Test
