@@ -5,6 +5,11 @@ import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.bus.event.RemoteApplicationEvent;
+import org.springframework.cloud.bus.event.UnknownRemoteApplicationEvent;
+
+import tools.jackson.databind.annotation.JsonDeserialize;
+import tools.jackson.databind.util.StdConverter;
 
 /** Additional annotations for events of Spring Cloud Bus, so that Jackson 3 reads all fields. */
 final class EventMixins {
@@ -18,5 +23,28 @@ final class EventMixins {
     abstract static class Acknowledgement {
         @JsonProperty @Nullable String ackId;
         @JsonProperty @Nullable String ackDestinationService;
+
+        @JsonDeserialize(converter = EventClassName.class)
+        abstract void setEventName(String name);
+    }
+
+    /**
+     * Replaces the class name in an acknowledgement if it is not that of an event. Spring Cloud Bus
+     * would run the static initializer of any class that the sender names.
+     */
+    static final class EventClassName extends StdConverter<String, String> {
+        @Override
+        public String convert(String name) {
+            try {
+                Class<?> type =
+                        Class.forName(name, false, RemoteApplicationEvent.class.getClassLoader());
+                if (RemoteApplicationEvent.class.isAssignableFrom(type)) {
+                    return name;
+                }
+            } catch (ClassNotFoundException | LinkageError e) {
+                // only the sender has the class
+            }
+            return UnknownRemoteApplicationEvent.class.getName();
+        }
     }
 }

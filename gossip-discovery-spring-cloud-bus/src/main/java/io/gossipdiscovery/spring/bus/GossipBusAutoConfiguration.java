@@ -20,6 +20,7 @@ import org.springframework.cloud.bus.event.AckRemoteApplicationEvent;
 import org.springframework.cloud.bus.event.RemoteApplicationEvent;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
 import org.springframework.messaging.converter.MessageConverter;
 
 import tools.jackson.databind.json.JsonMapper;
@@ -38,9 +39,14 @@ public final class GossipBusAutoConfiguration {
             BusProperties properties,
             JsonMapper json,
             @Qualifier("busJsonConverter") MessageConverter converter,
-            BusConsumer consumer) {
+            BusConsumer consumer,
+            Environment environment) {
         return new GossipBusBridge(
-                node.getIfAvailable(), properties.getDestination(), json, converter, consumer);
+                node.getIfAvailable(),
+                properties.getDestination(),
+                json,
+                new CheckingConverter(converter, environment),
+                consumer);
     }
 
     @Bean
