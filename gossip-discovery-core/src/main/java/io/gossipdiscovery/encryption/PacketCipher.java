@@ -10,8 +10,10 @@ import io.gossipdiscovery.swim.runtime.LruMap;
 
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
+import java.time.InstantSource;
 import java.util.Collections;
 import java.util.Map;
+import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 import javax.crypto.Cipher;
@@ -27,8 +29,7 @@ import javax.crypto.spec.GCMParameterSpec;
  * <p>The byte for the other keys is {@link KeyRing#otherMarks}. During a key rotation, the two
  * bytes show whether the sender has the same list of keys as the receiver.
  *
- * <p>The nonce is a random session id plus a packet counter. UDP and TCP use separate sessions, so
- * that a slow TCP packet is not mistaken for a replay after many newer UDP packets.
+ * <p>Session and counter are the nonce, see {@link Nonces}.
  *
  * <p>A restart clears the record of received packets, but the protocol rejects packets addressed to
  * the previous process. Not thread-safe, except where noted.
@@ -44,7 +45,7 @@ public final class PacketCipher {
     private static final int KEY_AT = 2;
     private static final int OTHER_KEYS_AT = 3;
     private static final int NONCE_AT = 4;
-    private static final int NONCE_BYTES = 12;
+    private static final int NONCE_BYTES = Nonces.BYTES;
     private static final int TAG_BYTES = 12;
 
     /**
@@ -54,7 +55,7 @@ public final class PacketCipher {
     private static final int MAX_SENDERS = 1 << 17;
 
     private final PacketPrefix prefix;
-    private final RandomGenerator random;
+    private final Nonces nonces;
 
     /** Packet numbers already received, by the sender's session id. Used to reject replays. */
     private final Map<Long, ReplayWindow> sessions = new LruMap<>(MAX_SENDERS);
@@ -65,8 +66,7 @@ public final class PacketCipher {
 
     private final Cipher encryption = cipher();
     private final Cipher decryption = cipher();
-    private final OwnSession udp;
-    private final OwnSession tcp;
+
     private volatile KeyRing keys;
 
     /**
@@ -75,11 +75,23 @@ public final class PacketCipher {
      * @param random source of nonces; must be unpredictable, except in simulations
      */
     public PacketCipher(String cluster, KeyRing keys, RandomGenerator random) {
+        this(cluster, keys, random, InstantSource.system(), System::nanoTime);
+    }
+
+    /**
+     * Creates a cipher with other clocks, for a simulation.
+     *
+     * @param nanoClock a monotonic clock
+     */
+    public PacketCipher(
+            String cluster,
+            KeyRing keys,
+            RandomGenerator random,
+            InstantSource wallClock,
+            LongSupplier nanoClock) {
         this.prefix = new PacketPrefix(cluster);
         this.keys = keys;
-        this.random = random;
-        this.udp = new OwnSession();
-        this.tcp = new OwnSession();
+        this.nonces = new Nonces(random, wallClock, nanoClock);
     }
 
     /** Returns the current keys. Thread-safe. */
@@ -115,7 +127,7 @@ public final class PacketCipher {
                 .putShort(MAGIC)
                 .put((byte) key.mark())
                 .put((byte) own.otherMarks())
-                .put((transport == TransportKind.UDP ? udp : tcp).nextNonce());
+                .put(nonces.next(transport));
         PacketPrefix.copyContent(packet, encrypted, HEADER_BYTES);
         try {
             init(encryption, Cipher.ENCRYPT_MODE, key, transport, encrypted);
@@ -217,21 +229,6 @@ public final class PacketCipher {
 
     private static boolean startsWith(ByteBuffer packet, short magic) {
         return packet.remaining() >= Short.BYTES && packet.getShort(packet.position()) == magic;
-    }
-
-    /** Generates the nonces for outgoing packets of one transport (UDP or TCP). */
-    private final class OwnSession {
-        private long id = random.nextLong();
-        private int counter;
-
-        private byte[] nextNonce() {
-            byte[] nonce = ByteBuffer.allocate(NONCE_BYTES).putLong(id).putInt(counter).array();
-            counter++;
-            if (counter == 0) {
-                id = random.nextLong(); // the counter wrapped around: start a new session
-            }
-            return nonce;
-        }
     }
 
     private static Cipher cipher() {

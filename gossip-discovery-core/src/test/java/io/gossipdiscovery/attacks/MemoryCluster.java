@@ -16,6 +16,7 @@ import io.gossipdiscovery.swim.runtime.SwimListener;
 import io.gossipdiscovery.swim.runtime.TcpEvent;
 
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -130,7 +131,13 @@ final class MemoryCluster {
         /** Starts a new process, which knows nothing of earlier ones. */
         void start() {
             starts++;
-            cipher = new PacketCipher(config.cluster(), keys, random);
+            cipher =
+                    new PacketCipher(
+                            config.cluster(),
+                            keys,
+                            random,
+                            () -> Instant.EPOCH.plusNanos(now),
+                            () -> now);
             NodeId self = new NodeId(address, starts);
             swim =
                     new Swim(

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.sim;
 
+import java.time.Instant;
 import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.encryption.KeyRing;
 import io.gossipdiscovery.encryption.PacketCipher;
@@ -41,7 +42,7 @@ final class EncryptedSwim implements Protocol.Factory {
                 new PacketCipher(
                         config.cluster(),
                         KeyRing.parse(List.of(KEY), config.cluster()),
-                        new SplittableRandom(seed));
+                        new SplittableRandom(seed), () -> Instant.EPOCH, () -> 0);
         return new SwimProtocol(
                 self, config, random, new EncryptedOutbox(outbox, cipher), listener) {
             @Override
