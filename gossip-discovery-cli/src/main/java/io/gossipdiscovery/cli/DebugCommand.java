@@ -11,6 +11,7 @@ import picocli.CommandLine.Option;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -43,11 +44,22 @@ final class DebugCommand extends ClusterCommand {
                             text.add("");
                         });
         try {
+            createForOwnerOnly();
             Files.writeString(file, gossip.format(new Answer(true, data, text)));
         } catch (IOException e) {
             throw gossip.wrongUsage("Cannot write the file: " + e);
         }
         return Answer.of(List.of("Wrote " + file + ". Look through it before you publish it."));
+    }
+
+    private void createForOwnerOnly() throws IOException {
+        if (Files.notExists(file)
+                && file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            Files.createFile(
+                    file,
+                    PosixFilePermissions.asFileAttribute(
+                            PosixFilePermissions.fromString("rw-------")));
+        }
     }
 
     private static Map<String, Answer> collect(Cluster cluster)

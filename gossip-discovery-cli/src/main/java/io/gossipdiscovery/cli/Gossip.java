@@ -8,6 +8,7 @@ import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.config.SecurityConfig;
 import io.gossipdiscovery.config.SecurityMode;
 import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.text.Printable;
 
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -66,8 +67,8 @@ public final class Gossip {
     private static final Pattern PROBLEMS =
             Pattern.compile("(?m)(?<=^|  )(dead|suspect|down|out of service)(?=  |$)");
 
-    /** Nodes send texts, which must not control the terminal. */
-    private static final Pattern CONTROL = Pattern.compile("[\\p{Cntrl}&&[^\n]]");
+    /** A key of the cluster, which a user may give as an argument by mistake. */
+    private static final Pattern KEY = Pattern.compile("[A-Za-z0-9+/]{43}=");
 
     private final Map<String, String> environment;
 
@@ -132,18 +133,23 @@ public final class Gossip {
                         (e, arguments) -> {
                             CommandLine command = e.getCommandLine();
                             String name = command.getCommandSpec().qualifiedName();
-                            command.getErr().println(e.getMessage());
+                            printError(command, e);
                             command.getErr().println("Help: " + name + " --help");
                             return WRONG_USAGE;
                         })
                 .setExecutionExceptionHandler(
                         (e, command, parsed) -> {
                             if (e instanceof Cluster.NoAnswerException) {
-                                command.getErr().println(e.getMessage());
+                                printError(command, e);
                                 return NO_ANSWER;
                             }
                             throw e;
                         });
+    }
+
+    private static void printError(CommandLine command, Exception error) {
+        String text = KEY.matcher(String.valueOf(error.getMessage())).replaceAll("(a key)");
+        command.getErr().println(Printable.escape(text));
     }
 
     /** Returns the cluster that the options name. */
@@ -175,11 +181,13 @@ public final class Gossip {
         return new ParameterException(spec.commandLine(), message);
     }
 
-    /** Returns the data as JSON in one line, or the text. */
+    /**
+     * Returns the data as JSON in one line, or the text. Escapes both, because nodes send texts.
+     */
     String format(Answer answer) {
         return isJson
-                ? JSON.toJson(answer.data())
-                : CONTROL.matcher(String.join("\n", answer.text())).replaceAll("?");
+                ? Printable.escape(JSON.toJson(answer.data()))
+                : String.join("\n", answer.text().stream().map(Printable::escape).toList());
     }
 
     /** Prints an answer. On a terminal, problems are red. */
