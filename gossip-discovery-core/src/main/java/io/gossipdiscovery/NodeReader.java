@@ -9,10 +9,11 @@ import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberReport;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
+import io.gossipdiscovery.model.text.Printable;
 import io.gossipdiscovery.seeds.Seeds;
+import io.gossipdiscovery.swim.membership.ReceivedMetadata;
 import io.gossipdiscovery.swim.message.InvalidPacketException;
 import io.gossipdiscovery.swim.message.Message;
-import io.gossipdiscovery.swim.message.MetadataCodec;
 import io.gossipdiscovery.swim.message.Packet;
 import io.gossipdiscovery.swim.message.PacketReader;
 import io.gossipdiscovery.swim.message.PacketWriter;
@@ -95,17 +96,21 @@ public final class NodeReader {
         throw failure;
     }
 
-    /** Returns all members that a node knows, the node itself first. */
+    /**
+     * Returns all members that a node knows, the node itself first. Leaves out the instances that a
+     * node on this machine would drop.
+     */
     public List<Member> members(Address node) throws IOException {
         List<Rumor> rumors = new ArrayList<>();
         int parts = 0;
-        for (Packet part : ask(node, new Message.ViewRequest())) {
+        Answer answer = ask(node, new Message.ViewRequest());
+        for (Packet part : answer.parts()) {
             if (!(part.message() instanceof Message.View view) || view.part() != parts++) {
                 throw unexpected(part);
             }
             rumors.addAll(part.rumors());
         }
-        return members(rumors);
+        return members(rumors, answer.here());
     }
 
     /** Returns a node's report on its traffic with each member, without member histories. */
@@ -119,7 +124,7 @@ public final class NodeReader {
     }
 
     private List<MemberReport> reports(Address node, @Nullable Address member) throws IOException {
-        Packet answer = ask(node, new Message.ReportRequest(member)).get(0);
+        Packet answer = ask(node, new Message.ReportRequest(member)).parts().get(0);
         if (answer.message() instanceof Message.Report report) {
             return report.members();
         }
@@ -127,13 +132,14 @@ public final class NodeReader {
     }
 
     /** Sends a request and returns all parts of the answer. */
-    private List<Packet> ask(Address node, Message request) throws IOException {
+    private Answer ask(Address node, Message request) throws IOException {
         try (Socket socket = new Socket()) {
             socket.setSoTimeout(TIMEOUT_MILLIS);
             socket.connect(new InetSocketAddress(node.inet(), node.port()), TIMEOUT_MILLIS);
             // The answer must echo this random generation, which prevents replay attacks.
             long generation = random.nextLong(1, NodeId.MAX_GENERATION);
-            send(socket, generation, request);
+            Address here = Address.of(socket.getLocalAddress(), socket.getLocalPort());
+            send(socket, new NodeId(here, generation), request);
             DataInputStream in = new DataInputStream(socket.getInputStream());
             List<Packet> parts = new ArrayList<>();
             Packet part;
@@ -145,16 +151,15 @@ public final class NodeReader {
                     throw unexpected(part);
                 }
             } while (part.message() instanceof Message.View view && !view.isLast());
-            return parts;
+            return new Answer(here, parts);
         } catch (EOFException e) {
             throw new IOException("it is no node of cluster '" + cluster + "'", e);
         }
     }
 
-    private void send(Socket socket, long generation, Message message) throws IOException {
-        Address address = Address.of(socket.getLocalAddress(), socket.getLocalPort());
+    private void send(Socket socket, NodeId self, Message message) throws IOException {
         PacketWriter writer = new PacketWriter(cluster, WireFormat.MAX_TCP_BYTES);
-        writer.begin(new NodeId(address, generation), WireFormat.ANY_GENERATION, message);
+        writer.begin(self, WireFormat.ANY_GENERATION, message);
         ByteBuffer request;
         synchronized (cipher) {
             request = cipher.encrypt(TransportKind.TCP, writer.finish());
@@ -183,14 +188,14 @@ public final class NodeReader {
     }
 
     private static IOException unexpected(Packet packet) {
-        return new IOException("unexpected answer: " + packet.message());
+        return new IOException("unexpected answer: " + Printable.of(packet.message()));
     }
 
-    private static List<Member> members(List<Rumor> rumors) {
+    private static List<Member> members(List<Rumor> rumors, Address here) {
         Map<NodeId, NodeMetadata> metadata = new HashMap<>();
         for (Rumor rumor : rumors) {
             if (rumor instanceof Rumor.Metadata m) {
-                NodeMetadata decoded = MetadataCodec.decode(m.version(), m.content());
+                NodeMetadata decoded = ReceivedMetadata.read(m, here, reason -> {});
                 if (decoded != null) {
                     metadata.put(m.about(), decoded);
                 }
@@ -208,4 +213,7 @@ public final class NodeReader {
                                         Optional.ofNullable(metadata.get(status.about()))))
                 .toList();
     }
+
+    /** The packets of an answer, and the address of this machine at which they arrived. */
+    private record Answer(Address here, List<Packet> parts) {}
 }

@@ -62,7 +62,7 @@ public final class KeyWarnings {
 
     private static String text(int ownKey, int otherKey) {
         if (ownKey == otherKey) {
-            return "it has the same key, but another cluster name. If both nodes belong together,"
+            return "its key has the same mark, so it probably has another cluster name. If both nodes belong together,"
                     + " set the same cluster";
         }
         if (otherKey == 0) {

@@ -1,16 +1,26 @@
 package io.gossipdiscovery.model;
 
+import io.gossipdiscovery.model.text.Printable;
+import io.gossipdiscovery.model.text.UrlParts;
+
 import java.util.Collections;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * An instance of a service. Immutable.
  *
- * @param service the name that callers use. Look-ups ignore case
+ * <p>Callers build URLs from service name, host and the metadata {@code scheme}, {@code
+ * management.scheme}, {@code management.address} and {@code management.port}. If one of them is not
+ * valid in a URL, or if a text exceeds its {@linkplain Limits limit}, the constructor throws an
+ * {@link IllegalArgumentException}. The metadata name {@code cors} is refused, too. Nodes drop such
+ * an instance if they receive it.
+ *
+ * @param service the name that callers use: letters, digits, hyphens and dots. Look-ups ignore case
  * @param id unique among the instances of the service
  * @param host the IP address or host name that callers use. This node does not look it up
  * @param port 0 if the instance has no port
@@ -28,6 +38,11 @@ public record Instance(
         String version,
         SortedMap<String, String> metadata) {
 
+    /**
+     * Metadata key for the host of the actuator, which Spring Boot Admin prefers to {@link #host}.
+     */
+    public static final String MANAGEMENT_ADDRESS = "management.address";
+
     public Instance {
         service = Limits.checkName("the service name", service);
         id = Limits.checkName("the instance id", id);
@@ -36,8 +51,33 @@ public record Instance(
             throw new IllegalArgumentException("port must be 0 to 65535, but is " + port);
         }
         Objects.requireNonNull(status, "status");
-        version = Limits.checkText("the version", version, Limits.NAME_BYTES);
+        version = Limits.checkPrintable("the version", version);
         metadata = Limits.checkMetadata("metadata", metadata);
+        checkUrlPart("the service name", service, UrlParts::isServiceName);
+        checkUrlPart("the host of " + service, host, UrlParts::isHost);
+        if (metadata.containsKey("cors")) {
+            throw new IllegalArgumentException(
+                    "the metadata of "
+                            + service
+                            + " has the name 'cors', which makes Spring Cloud Gateway fail to update the CORS rules of all routes");
+        }
+        for (Map.Entry<String, String> entry : metadata.entrySet()) {
+            Predicate<String> isValid =
+                    switch (entry.getKey()) {
+                        case "scheme", "management.scheme" -> UrlParts::isScheme;
+                        case "management.port" -> UrlParts::isPort;
+                        case MANAGEMENT_ADDRESS -> UrlParts::isHost;
+                        default -> any -> true;
+                    };
+            checkUrlPart(entry.getKey(), entry.getValue(), isValid);
+        }
+    }
+
+    private static void checkUrlPart(String what, String text, Predicate<String> isValid) {
+        if (!isValid.test(text)) {
+            throw new IllegalArgumentException(
+                    what + " is '" + Printable.of(text) + "', which callers cannot use in a URL");
+        }
     }
 
     /** Creates an instance that is {@code UP}, without TLS, version or metadata. */

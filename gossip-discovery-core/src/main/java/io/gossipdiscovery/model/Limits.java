@@ -1,5 +1,7 @@
 package io.gossipdiscovery.model;
 
+import io.gossipdiscovery.model.text.Printable;
+
 import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
@@ -49,7 +51,7 @@ public final class Limits {
 
     /**
      * Validates a name and returns it unchanged. Throws if it is null, blank, too long or contains
-     * control characters.
+     * control characters or invisible ones.
      *
      * @param what describes the name in the error message
      */
@@ -57,10 +59,18 @@ public final class Limits {
         if (text == null || text.isBlank()) {
             throw new IllegalArgumentException(what + " must not be empty");
         }
-        return checkText(what, text, NAME_BYTES);
+        return checkPrintable(what, text);
     }
 
-    static String checkText(String what, String text, int maxBytes) {
+    /** Checks a short text that may appear in logs, and returns it unchanged. */
+    static String checkPrintable(String what, String text) {
+        if (!Printable.isPrintable(checkText(what, text, NAME_BYTES))) {
+            throw new IllegalArgumentException(what + " contains an invisible character");
+        }
+        return text;
+    }
+
+    private static String checkText(String what, String text, int maxBytes) {
         check(what, utf8Length(text), "bytes", maxBytes);
         for (int i = 0; i < text.length(); i++) {
             if (Character.isISOControl(text.charAt(i))) {

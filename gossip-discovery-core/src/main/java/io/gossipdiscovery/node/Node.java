@@ -7,6 +7,7 @@ import io.gossipdiscovery.encryption.KeyRing;
 import io.gossipdiscovery.encryption.KeySource;
 import io.gossipdiscovery.encryption.KeyWarnings;
 import io.gossipdiscovery.encryption.PacketCipher;
+import io.gossipdiscovery.history.DroppedInstances;
 import io.gossipdiscovery.history.EventLog;
 import io.gossipdiscovery.history.History;
 import io.gossipdiscovery.model.Address;
@@ -123,6 +124,7 @@ public final class Node implements ProtocolDriver.Owner, SwimListener {
 
         this.listeners.addAll(
                 List.of(counters(), view, history, warnings, messageHandlers, waits, this));
+        this.listeners.add(new DroppedInstances(log, threads::log, CLOCK));
         this.listeners.addAll(listeners);
     }
 

@@ -116,6 +116,7 @@ final class PacketHandler {
                 membership.merge(metadata, mustGossip);
                 reportHeldVersion(packet, metadata.about(), metadata.version());
             } else if (rumor instanceof Rumor.MetadataVersion announced) {
+                membership.localMember().merge(announced);
                 reportHeldVersion(packet, announced.about(), announced.version());
             }
         }

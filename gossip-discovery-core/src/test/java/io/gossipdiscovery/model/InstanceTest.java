@@ -70,4 +70,14 @@ class InstanceTest {
                 .isThrownBy(() -> offer.next(Collections.nCopies(257, instance)))
                 .withMessageContaining("256");
     }
+
+    @Test
+    void whatReceiversWouldDropCannotBeCreated() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> Instance.of("a b", "1", "10.0.0.9", 80))
+                .withMessage("the service name is 'a b', which callers cannot use in a URL");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> Instance.of("cart", "1", "10.0.0.9/admin?x=", 80))
+                .withMessageStartingWith("the host of cart is '10.0.0.9/admin?x='");
+    }
 }

@@ -92,7 +92,7 @@ class PropagationTest {
     void ownMetadataReceivedFromAMemberCounts() {
         TestNode node = withService(A, B);
         awaitVisible(node, 1, 1.0);
-        node.receive(A, TestNode.metadata(SELF, 2, "passed on"));
+        node.receive(A, TestNode.metadata(SELF, 2, "passed-on"));
         node.receive(B, new Rumor.MetadataVersion(SELF, 2));
         assertThat(node.endedWaits).containsExactly(entry(1, 2, 2));
     }
@@ -291,7 +291,7 @@ class PropagationTest {
 
     private static List<Instance> manyInstances() {
         return IntStream.range(0, 60)
-                .mapToObj(i -> Instance.of("a service with some name", "instance-" + i, "host", 1))
+                .mapToObj(i -> Instance.of("a-service-with-some-name", "instance-" + i, "host", 1))
                 .toList();
     }
 }

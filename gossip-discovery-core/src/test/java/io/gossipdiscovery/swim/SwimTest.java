@@ -79,7 +79,7 @@ class SwimTest {
         Member member = node.member(A);
         assertThat(member.id().generation()).isEqualTo(101);
         assertThat(member.metadata()).isEmpty();
-        node.receive(A, TestNode.metadata(A, 4, "late metadata of the old generation"));
+        node.receive(A, TestNode.metadata(A, 4, "late-metadata-of-the-old-generation"));
         assertThat(node.member(A).metadata()).isEmpty();
     }
 
@@ -135,7 +135,7 @@ class SwimTest {
         node.receive(A, new Message.Ping(1, node.swim.viewHash(), 0));
         boolean isSynced = false;
         for (int i = 1; i < 100 && !isSynced; i++) {
-            node.receive(B, TestNode.metadata(B, i, "service " + i));
+            node.receive(B, TestNode.metadata(B, i, "service-" + i));
             node.sent.clear();
             node.receive(A, new Message.Ping(i, 42, 0));
             isSynced = !node.takeSent(Message.SyncRequest.class).isEmpty();

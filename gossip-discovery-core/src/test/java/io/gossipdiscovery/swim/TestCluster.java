@@ -2,6 +2,7 @@ package io.gossipdiscovery.swim;
 
 import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.swim.message.Message;
@@ -53,6 +54,14 @@ final class TestCluster {
         swim.setSeeds(now, List.of(seed.address()));
     }
 
+    Swim node(NodeId id) {
+        return nodes.get(id.address());
+    }
+
+    void register(NodeId id, Instance... instances) {
+        node(id).setInstances(now, List.of(instances));
+    }
+
     /** Ends a node together with its machine. */
     void crash(NodeId id) {
         nodes.remove(id.address());
@@ -77,10 +86,14 @@ final class TestCluster {
 
     /** Sends rumors in the name of a member. */
     void send(NodeId from, NodeId to, List<? extends Rumor> rumors) {
+        send(from, to, new Message.Gossip(), rumors);
+    }
+
+    void send(NodeId from, NodeId to, Message message, List<? extends Rumor> rumors) {
         PacketWriter writer = new PacketWriter(config.cluster(), WireFormat.MAX_TCP_BYTES);
         int next = 0;
         while (next < rumors.size()) {
-            writer.begin(from, to.generation(), new Message.Gossip());
+            writer.begin(from, to.generation(), message);
             while (next < rumors.size() && writer.add(RumorCodec.encode(rumors.get(next)))) {
                 next++;
             }

@@ -38,6 +38,11 @@ public final class Printable {
         return escaped.toString();
     }
 
+    /** Returns whether {@link #escape} would leave the text as it is. */
+    public static boolean isPrintable(String text) {
+        return text.codePoints().allMatch(Printable::isPrintable);
+    }
+
     private static boolean isPrintable(int codePoint) {
         return switch (Character.getType(codePoint)) {
             case Character.CONTROL,

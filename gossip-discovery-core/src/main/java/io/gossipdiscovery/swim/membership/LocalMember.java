@@ -146,19 +146,29 @@ public final class LocalMember {
     }
 
     /**
-     * Handles a rumor about this node's own metadata. A rumor with too high a version would make
-     * other nodes ignore real updates. This node then publishes a still higher version.
+     * Handles a rumor about this node's own metadata. It is forged if it has a higher version, or
+     * the present version and another content. This node then publishes a still higher version.
      */
     public void merge(Rumor.Metadata rumor) {
-        if (isLeaving()
-                || !rumor.about().equals(self.id)
-                || rumor.version() <= self.metadataVersion()) {
+        if (rumor.version() > self.metadataVersion()
+                || rumor.version() == self.metadataVersion() && !self.hasContent(rumor)) {
+            replaceForged(rumor.about(), rumor.version());
+        }
+    }
+
+    /** Handles a version of any member's metadata. Replaces a forged version of this node's. */
+    public void merge(Rumor.MetadataVersion rumor) {
+        if (rumor.version() > self.metadataVersion() && rumor.version() <= WireFormat.MAX_COUNTER) {
+            replaceForged(rumor.about(), rumor.version());
+        }
+    }
+
+    private void replaceForged(NodeId owner, long version) {
+        if (isLeaving() || !owner.equals(self.id)) {
             return;
         }
-        if (rumor.version() < WireFormat.MAX_COUNTER / 2) { // leaves room for later changes
-            write(
-                    new NodeMetadata(
-                            rumor.version() + 1, metadata().labels(), metadata().instances()));
+        if (version < WireFormat.MAX_COUNTER / 2) { // leaves room for later changes
+            write(new NodeMetadata(version + 1, metadata().labels(), metadata().instances()));
         } else {
             startGeneration(self.id.generation());
         }

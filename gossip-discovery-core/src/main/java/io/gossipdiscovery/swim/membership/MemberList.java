@@ -99,7 +99,7 @@ public final class MemberList {
         return live.size() + 1;
     }
 
-    /** Hash of all live members and their metadata versions. Nodes that agree have equal hashes. */
+    /** Hash of all live members and their metadata. Nodes that agree have equal hashes. */
     public long viewHash() {
         return viewHash;
     }

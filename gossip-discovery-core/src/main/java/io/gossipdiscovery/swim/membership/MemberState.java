@@ -5,12 +5,14 @@ import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
+import io.gossipdiscovery.swim.message.MetadataCodec;
 import io.gossipdiscovery.swim.message.Rumor;
 import io.gossipdiscovery.swim.message.WireFormat;
 import io.gossipdiscovery.swim.runtime.Timers;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -58,6 +60,7 @@ public final class MemberState {
 
     private @Nullable NodeMetadata metadata;
     private byte[] encodedMetadata = {};
+    private long encodedMetadataHash;
     private int countedMetadataBytes;
 
     /**
@@ -123,6 +126,31 @@ public final class MemberState {
             return refused.version();
         }
         return metadata == null ? 0 : metadata.version();
+    }
+
+    /**
+     * Returns whether the rumor is newer than the metadata that this node has. If two contents have
+     * the same version, one is forged. Then the higher hash wins, so that all nodes agree and the
+     * owner learns of it.
+     */
+    boolean isReplacedBy(Rumor.Metadata rumor) {
+        if (rumor.about().generation() != id.generation()) {
+            return rumor.about().generation() > id.generation();
+        }
+        if (rumor.version() != metadataVersion()) {
+            return rumor.version() > metadataVersion();
+        }
+        return !hasContent(rumor) && MetadataCodec.hash(rumor.content()) > metadataHash();
+    }
+
+    /** Returns whether the rumor has the same bytes as {@link #metadata}. */
+    boolean hasContent(Rumor.Metadata rumor) {
+        return Arrays.equals(rumor.content(), encodedMetadata);
+    }
+
+    /** Returns the hash of the content that has {@link #metadataVersion}, or 0 if there is none. */
+    private long metadataHash() {
+        return refused != null ? refused.hash() : encodedMetadataHash;
     }
 
     /** Size of the encoded metadata. */
@@ -207,12 +235,14 @@ public final class MemberState {
             return 0;
         }
         long hash = WireFormat.mix(hash(address()) ^ Long.rotateLeft(id.generation(), 23));
-        return WireFormat.mix(hash ^ incarnation ^ Long.rotateLeft(metadataVersion(), 41));
+        hash = WireFormat.mix(hash ^ incarnation ^ Long.rotateLeft(metadataVersion(), 41));
+        return WireFormat.mix(hash ^ metadataHash());
     }
 
     void setMetadata(NodeMetadata metadata, byte[] encoded) {
         this.metadata = metadata;
         this.encodedMetadata = encoded;
+        this.encodedMetadataHash = MetadataCodec.hash(encoded);
         this.countedMetadataBytes = MetadataLimit.countedBytes(metadata, encoded.length);
         this.refused = null;
     }
@@ -227,6 +257,7 @@ public final class MemberState {
     void dropMetadata() {
         metadata = null;
         encodedMetadata = new byte[0];
+        encodedMetadataHash = 0;
         countedMetadataBytes = 0;
         refused = null;
     }

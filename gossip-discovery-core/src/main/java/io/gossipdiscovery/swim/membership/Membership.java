@@ -5,7 +5,6 @@ import io.gossipdiscovery.model.FailureEvidence;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
-import io.gossipdiscovery.swim.message.MetadataCodec;
 import io.gossipdiscovery.swim.message.Rejection;
 import io.gossipdiscovery.swim.message.Rumor;
 import io.gossipdiscovery.swim.message.WireFormat;
@@ -136,10 +135,12 @@ public final class Membership {
             return;
         }
         MemberState known = members.get(rumor.about().address());
-        if (known != null && !isNewer(rumor.about(), rumor.version(), known)) {
+        if (known != null && !known.isReplacedBy(rumor)) {
             return;
         }
-        NodeMetadata metadata = MetadataCodec.decode(rumor.version(), rumor.content());
+        NodeMetadata metadata =
+                ReceivedMetadata.read(
+                        rumor, members.self().address(), reason -> drop(rumor, reason));
         if (metadata == null) {
             reject(rumor, Rejection.MALFORMED);
             return;
@@ -155,18 +156,12 @@ public final class Membership {
                     member, rumor, mustGossip, () -> member.setMetadata(metadata, rumor.content()));
         } else {
             reject(rumor, Rejection.METADATA_LIMIT);
-            metadataLimit.refuse(member, new MetadataLimit.Refused(rumor.version(), countedBytes));
+            metadataLimit.refuse(member, MetadataLimit.Refused.of(rumor, countedBytes));
         }
     }
 
     private boolean isAboutSelf(Rumor rumor) {
         return rumor.about().address().equals(members.self().address());
-    }
-
-    private static boolean isNewer(NodeId owner, long version, MemberState known) {
-        return owner.generation() != known.id.generation()
-                ? owner.generation() > known.id.generation()
-                : version > known.metadataVersion();
     }
 
     /**
@@ -380,6 +375,11 @@ public final class Membership {
         members.remove(member); // must run before endStatus, to report the last status
         endStatus(member);
         cancelFlapPenalty(member);
+    }
+
+    private void drop(Rumor.Metadata rumor, String reason) {
+        reject(rumor, Rejection.INVALID_INSTANCE);
+        context.listeners().notify(l -> l.instanceDropped(rumor.about(), reason));
     }
 
     private void reject(Rumor rumor, Rejection reason) {

@@ -2,6 +2,8 @@ package io.gossipdiscovery.swim.membership;
 
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeMetadata;
+import io.gossipdiscovery.swim.message.MetadataCodec;
+import io.gossipdiscovery.swim.message.Rumor;
 import io.gossipdiscovery.swim.runtime.SwimContext;
 import io.gossipdiscovery.swim.runtime.Timers.Timer;
 
@@ -34,8 +36,12 @@ final class MetadataLimit {
     /** Interval between checks whether metadata rejected for lack of memory now fits. */
     private static final long RETRY_NANOS = 60_000_000_000L;
 
-    /** Version and size of metadata that was discarded because of the memory limit. */
-    record Refused(long version, int countedBytes) {}
+    /** Version, hash and size of metadata that was discarded because of the memory limit. */
+    record Refused(long version, long hash, int countedBytes) {
+        static Refused of(Rumor.Metadata rumor, int countedBytes) {
+            return new Refused(rumor.version(), MetadataCodec.hash(rumor.content()), countedBytes);
+        }
+    }
 
     private final SwimContext context;
     private final MemberList members;

@@ -9,9 +9,14 @@ import org.jspecify.annotations.Nullable;
 
 import java.nio.BufferOverflowException;
 import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * Converts node metadata to and from bytes. The labels come first, then the number of instances,
@@ -63,19 +68,54 @@ public final class MetadataCodec {
         return Arrays.copyOf(out.array(), out.position());
     }
 
-    /** Decodes metadata. Returns null if the bytes are invalid. */
-    public static @Nullable NodeMetadata decode(long version, byte[] content) {
+    /**
+     * Decodes metadata. Leaves out each invalid instance, and the labels if one is invalid.
+     *
+     * @param dropped gets the reason for each part that is left out
+     * @return null if the bytes do not have the structure of metadata
+     */
+    public static @Nullable NodeMetadata decode(
+            long version, byte[] content, Consumer<String> dropped) {
         Bytes in = Bytes.from(ByteBuffer.wrap(content));
+        SortedMap<String, String> labels;
+        List<Bytes> parts = new ArrayList<>();
         try {
-            return new NodeMetadata(
-                    version,
-                    in.texts(new TreeMap<>()),
-                    in.list(
-                            List.of(),
-                            ANY_INSTANCE,
-                            any -> transfer(in.next(Limits.NODE_METADATA_BYTES), any)));
-        } catch (InvalidPacketException | IllegalArgumentException e) {
+            Bytes.check(version > 0, Rejection.MALFORMED);
+            labels = in.texts(new TreeMap<>());
+            for (long left = in.varint(0); left > 0; left--) {
+                Bytes.check(left <= Limits.INSTANCES, Rejection.MALFORMED);
+                parts.add(in.next(Limits.NODE_METADATA_BYTES));
+            }
+        } catch (InvalidPacketException e) {
             return null;
+        }
+        List<Instance> instances = new ArrayList<>();
+        for (Bytes part : parts) {
+            try {
+                instances.add(transfer(part, ANY_INSTANCE));
+            } catch (IllegalArgumentException e) {
+                dropped.accept(String.valueOf(e.getMessage()));
+            } catch (InvalidPacketException e) {
+                dropped.accept("the bytes of an instance are not valid");
+            }
+        }
+        try {
+            return new NodeMetadata(version, labels, instances);
+        } catch (IllegalArgumentException e) {
+            dropped.accept(String.valueOf(e.getMessage()));
+            return new NodeMetadata(version, new TreeMap<>(), instances);
+        }
+    }
+
+    /**
+     * Returns the first 8 bytes of the SHA-256 hash of encoded metadata. Unlike with a checksum, a
+     * member cannot forge metadata that has the same hash.
+     */
+    public static long hash(byte[] content) {
+        try {
+            return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(content)).getLong();
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("Every JDK has SHA-256", e);
         }
     }
 

@@ -48,5 +48,7 @@ public enum Rejection {
     /** This node has reached a limit for members, connections or requests. */
     CAPACITY,
     /** A member's metadata does not fit within the memory limit for all metadata. */
-    METADATA_LIMIT
+    METADATA_LIMIT,
+    /** A member announces an instance that callers must not use. Only that instance is dropped. */
+    INVALID_INSTANCE
 }

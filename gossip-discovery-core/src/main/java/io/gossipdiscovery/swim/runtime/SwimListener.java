@@ -69,6 +69,14 @@ public interface SwimListener {
     /** A received packet was dropped, by the protocol or by the transport. */
     default void packetRejected(Address from, Rejection reason) {}
 
+    /**
+     * This node left an instance or the labels out of a member's metadata. Called for each version
+     * of the metadata.
+     *
+     * @param reason what is wrong, as printable text
+     */
+    default void instanceDropped(NodeId owner, String reason) {}
+
     /** This node started to compare what it knows about the members with another node. */
     default void syncStarted() {}
 

@@ -51,6 +51,9 @@ final class SyncExchange {
     private final int bucketBits;
     private final BitSet answeredBuckets = new BitSet();
 
+    /** The hash of each bucket at the time of the request. */
+    private final List<Short> hashes;
+
     SyncExchange(
             SwimContext context,
             MemberList members,
@@ -66,14 +69,12 @@ final class SyncExchange {
         // Without TCP, each bucket must fit a UDP packet, even if the partner knows many members.
         int expectedMembers = isUdpOnly() ? MemberList.CAPACITY : members.clusterSize();
         this.bucketBits = ViewDigest.bucketBits(expectedMembers, sender.udpRoom());
+        this.hashes = ViewDigest.hashes(members, bucketBits, salt);
     }
 
     Message.SyncRequest request() {
         return new Message.SyncRequest(
-                salt,
-                ViewDigest.metadataCount(members),
-                isUdpOnly(),
-                ViewDigest.hashes(members, bucketBits, salt));
+                salt, ViewDigest.metadataCount(members), isUdpOnly(), hashes);
     }
 
     NodeId partner() {
@@ -111,9 +112,11 @@ final class SyncExchange {
             }
         }
 
+        BitSet forged = differOnlyInContent(buckets, packet);
         List<MemberState> withMetadata = new ArrayList<>();
         for (MemberState member : members.all()) {
-            if (!buckets.get(ViewDigest.bucket(member.address(), bucketBits))) {
+            int bucket = ViewDigest.bucket(member.address(), bucketBits);
+            if (!buckets.get(bucket)) {
                 continue;
             }
 
@@ -121,13 +124,44 @@ final class SyncExchange {
             if (member.isLive() && !theirMembers.contains(member.address())) {
                 statuses.add(RumorCodec.encode(member.statusRumor(context.now())));
             }
-            if (member.isLive()
-                    && member.metadata() != null
-                    && member.metadataVersion() > theirVersions.getOrDefault(member.id(), 0L)) {
+            boolean isNewer =
+                    member.metadataVersion() > theirVersions.getOrDefault(member.id(), 0L);
+            if (member.isLive() && member.metadata() != null && (isNewer || forged.get(bucket))) {
                 withMetadata.add(member);
             }
         }
-        send(packet.sender(), statuses, withMetadata);
+        // By UDP, large metadata is replaced by its version, which would not show a forgery.
+        send(packet.sender(), statuses, withMetadata, path == Path.ANY && forged.isEmpty());
+    }
+
+    /**
+     * Finds the buckets whose hashes differ, although the reply shows the same members and versions
+     * as this node had. Then the metadata of a member has two contents, and one is forged.
+     */
+    private BitSet differOnlyInContent(BitSet buckets, Packet reply) {
+        BitSet found = (BitSet) buckets.clone();
+        Map<NodeId, Long> versions = new HashMap<>();
+        for (Rumor rumor : reply.rumors()) {
+            MemberState ours = members.get(rumor.about().address());
+            if (!(rumor instanceof Rumor.StatusRumor theirs)) {
+                versions.put(rumor.about(), version(rumor));
+            } else if (ours != null && isLower(theirs, ours)) {
+                found.clear(ViewDigest.bucket(ours.address(), bucketBits));
+            }
+        }
+        for (MemberState member : members.all()) {
+            if (member.isLive()
+                    && member.metadataVersion() != versions.getOrDefault(member.id(), -1L)) {
+                found.clear(ViewDigest.bucket(member.address(), bucketBits));
+            }
+        }
+        if (!found.isEmpty()) {
+            List<Short> now = ViewDigest.hashes(members, bucketBits, salt);
+            for (int bucket = 0; bucket < now.size(); bucket++) {
+                found.set(bucket, found.get(bucket) && now.get(bucket).equals(hashes.get(bucket)));
+            }
+        }
+        return found;
     }
 
     /**
@@ -157,7 +191,8 @@ final class SyncExchange {
                 : ((Rumor.MetadataVersion) rumor).version();
     }
 
-    private void send(NodeId to, List<byte[]> statuses, List<MemberState> withMetadata) {
+    private void send(
+            NodeId to, List<byte[]> statuses, List<MemberState> withMetadata, boolean prefersUdp) {
         Message message = new Message.Gossip();
         long bytes = 0;
         for (byte[] status : statuses) {
@@ -167,7 +202,7 @@ final class SyncExchange {
             bytes += member.metadataBytes() + SyncResponder.RUMOR_HEADER_BYTES;
         }
         int udpRoom = SyncResponder.MAX_UDP_PACKETS * sender.udpRoom();
-        boolean isUdp = isUdpOnly() || path == Path.ANY && bytes <= udpRoom;
+        boolean isUdp = isUdpOnly() || prefersUdp && bytes <= udpRoom;
         List<byte[]> rumors = new ArrayList<>(statuses);
         long left = SyncResponder.BYTES_PER_SECOND;
         for (MemberState member : withMetadata) {

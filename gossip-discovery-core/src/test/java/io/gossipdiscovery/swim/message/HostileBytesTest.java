@@ -78,7 +78,10 @@ class HostileBytesTest {
             byte[] content = MetadataCodec.encode(Samples.metadata(random));
             content[random.nextInt(content.length)] = (byte) random.nextInt();
             int length = random.nextInt(content.length + 1);
-            refused += MetadataCodec.decode(1, Arrays.copyOf(content, length)) == null ? 1 : 0;
+            refused +=
+                    MetadataCodec.decode(1, Arrays.copyOf(content, length), reason -> {}) == null
+                            ? 1
+                            : 0;
         }
         assertThat(refused).isPositive();
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.model.NodeMetadata;
 
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -47,7 +48,8 @@ class RoundTripTest {
         for (int i = 0; i < 200; i++) {
             NodeMetadata metadata = Samples.metadata(random);
             byte[] content = MetadataCodec.encode(metadata);
-            assertThat(MetadataCodec.decode(metadata.version(), content)).isEqualTo(metadata);
+            assertThat(MetadataCodec.decode(metadata.version(), content, Assertions::fail))
+                    .isEqualTo(metadata);
 
             Rumor.Metadata rumor = new Rumor.Metadata(Samples.B, metadata.version(), content);
             byte[] packet = Samples.packet(new Message.Gossip(), List.of(rumor));

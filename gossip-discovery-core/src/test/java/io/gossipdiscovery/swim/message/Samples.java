@@ -123,8 +123,8 @@ final class Samples {
             InstanceStatus[] statuses = InstanceStatus.values();
             instances.add(
                     Instance.of(
-                                    "sérvice" + i,
-                                    "id" + random.nextInt(),
+                                    "service" + i,
+                                    "íd" + random.nextInt(),
                                     "host",
                                     random.nextInt(65536))
                             .withSecure(random.nextBoolean())

@@ -2,6 +2,7 @@ package io.gossipdiscovery.spring.discovery;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.model.text.Printable;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.slf4j.Logger;
@@ -99,15 +100,9 @@ public final class GossipDiscoveryClient implements DiscoveryClient {
                 .orElse(List.of());
     }
 
-    /** Converts the entry. Returns empty if the instance is filtered out or has an invalid URI. */
+    /** Converts the entry. Returns empty if the instance is filtered out. */
     private Stream<ServiceInstance> convert(CatalogEntry entry) {
-        ServiceInstance instance;
-        try {
-            instance = new GossipServiceInstance(entry.instance());
-        } catch (IllegalArgumentException e) {
-            log.debug("Ignored an instance of {}, because its address is invalid", entry, e);
-            return Stream.empty();
-        }
+        ServiceInstance instance = new GossipServiceInstance(entry.instance());
         return filters.stream().allMatch(filter -> isWanted(filter, instance))
                 ? Stream.of(instance)
                 : Stream.empty();
@@ -117,7 +112,7 @@ public final class GossipDiscoveryClient implements DiscoveryClient {
         try {
             return filter.isWanted(instance);
         } catch (RuntimeException e) {
-            log.warn("Ignored {}, because an InstanceFilter failed: {}", instance, e.toString());
+            log.warn("Ignored {}, because an InstanceFilter failed: {}", instance, Printable.of(e));
             log.debug("{} failed for {}", filter, instance, e);
             return false;
         }

@@ -26,11 +26,7 @@ public final class GossipServiceInstance implements ServiceInstance {
     private final URI uri;
     private final Map<String, String> metadata;
 
-    /**
-     * Wraps an instance for use by Spring Cloud.
-     *
-     * @throws IllegalArgumentException if the instance's host or scheme is not valid in a URI
-     */
+    /** Wraps an instance for use by Spring Cloud. */
     public GossipServiceInstance(Instance instance) {
         this.instance = instance;
         this.host =

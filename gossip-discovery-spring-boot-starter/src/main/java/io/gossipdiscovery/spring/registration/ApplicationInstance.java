@@ -7,6 +7,7 @@ import io.gossipdiscovery.config.BindConfig;
 import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.model.text.UrlParts;
 import io.gossipdiscovery.spring.settings.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.settings.InvalidGossipPropertyException;
 import io.gossipdiscovery.spring.settings.RegistrationProperties.Scheme;
@@ -15,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
-import java.net.URI;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -87,18 +87,20 @@ public final class ApplicationInstance {
      * @throws InvalidGossipPropertyException if the name is missing or is not a valid host
      */
     static String requireHost(String property, @Nullable String name) {
-        if (name == null || !isHost(name)) {
-            throw new InvalidGossipPropertyException(
-                    property,
-                    StringUtils.hasText(name)
-                            ? "is '"
-                                    + name
-                                    + "', which callers cannot use as the host in http://host/"
-                            : "is not set",
-                    "Use letters, digits, '-' and '.'. The first and the last character must be a"
-                            + " letter or a digit, and a letter must follow the last '.'.");
+        if (name == null || !UrlParts.isServiceName(name)) {
+            throw notAHost(property, name);
         }
         return name;
+    }
+
+    private static InvalidGossipPropertyException notAHost(String property, @Nullable String name) {
+        return new InvalidGossipPropertyException(
+                property,
+                StringUtils.hasText(name)
+                        ? "is '" + name + "', which callers cannot use as the host in http://host/"
+                        : "is not set",
+                "Use letters, digits, '-' and '.'. The first and the last character must be a"
+                        + " letter or a digit, and a letter must follow the last '.'.");
     }
 
     private static String serviceName(
@@ -124,17 +126,11 @@ public final class ApplicationInstance {
             BindConfig bind = config.bind();
             return bind.advertisedAddress().isEmpty() ? bind.address() : bind.advertisedAddress();
         }
-        boolean isIpv6 = given.indexOf(':') >= 0;
-        requireHost(HOST, isIpv6 && !given.startsWith("[") ? "[" + given + "]" : given);
-        return isIpv6 ? given.replaceAll("[\\[\\]]", "") : given;
-    }
-
-    private static boolean isHost(String text) {
-        try {
-            return text.equals(URI.create("http://" + text + "/").getHost());
-        } catch (IllegalArgumentException e) {
-            return false;
+        String host = given.indexOf(':') >= 0 ? given.replaceFirst("^\\[(.*)]$", "$1") : given;
+        if (!UrlParts.isHost(host)) {
+            throw notAHost(HOST, given);
         }
+        return host;
     }
 
     private static boolean isSecure(GossipDiscoveryProperties properties, Environment environment) {

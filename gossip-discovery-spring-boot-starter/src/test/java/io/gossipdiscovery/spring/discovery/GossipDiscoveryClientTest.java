@@ -67,16 +67,6 @@ class GossipDiscoveryClientTest {
     }
 
     @Test
-    void anInvalidHostHidesOnlyItsOwnInstance() {
-        register(Instance.of("cart", "cart-1", "no host", 8080));
-        register(Instance.of("cart", "cart-2", "127.0.0.1", 8080));
-
-        assertThat(client.getInstances("cart"))
-                .extracting(ServiceInstance::getInstanceId)
-                .containsExactly("cart-2");
-    }
-
-    @Test
     void aStoppedNodeStillReturnsTheLastInstances() {
         register(Instance.of("cart", "cart-1", "127.0.0.1", 8080));
         client.probe();

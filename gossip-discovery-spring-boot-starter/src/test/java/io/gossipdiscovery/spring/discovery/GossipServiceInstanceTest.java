@@ -1,7 +1,6 @@
 package io.gossipdiscovery.spring.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -64,12 +63,5 @@ class GossipServiceInstanceTest {
                 .isNotEqualTo(new GossipServiceInstance(CART.withMetadata(Map.of("a", "b"))))
                 .isNotEqualTo(
                         new GossipServiceInstance(Instance.of("Cart", "2", "127.0.0.1", 8080)));
-    }
-
-    @Test
-    void anInvalidHostIsRefused() {
-        assertThatIllegalArgumentException()
-                .isThrownBy(
-                        () -> new GossipServiceInstance(Instance.of("cart", "1", "no host", 80)));
     }
 }

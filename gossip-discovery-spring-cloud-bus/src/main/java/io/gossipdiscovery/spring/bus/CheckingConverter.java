@@ -95,8 +95,7 @@ final class CheckingConverter implements MessageConverter {
     }
 
     private static boolean isPrintable(JsonNode field) {
-        return !field.isString()
-                || Printable.escape(field.stringValue()).equals(field.stringValue());
+        return !field.isString() || Printable.isPrintable(field.stringValue());
     }
 
     private @Nullable Object drop(String reason) {

@@ -13,6 +13,7 @@ import io.gossipdiscovery.swim.Swim;
 import io.gossipdiscovery.swim.membership.MemberList;
 import io.gossipdiscovery.swim.membership.MemberState;
 import io.gossipdiscovery.swim.message.Message;
+import io.gossipdiscovery.swim.message.MetadataCodec;
 import io.gossipdiscovery.swim.message.Packet;
 import io.gossipdiscovery.swim.message.PacketReader;
 import io.gossipdiscovery.swim.message.Rumor;
@@ -78,6 +79,9 @@ final class CheckedNode implements Outbox, SwimListener {
 
     /** The members as the listener knows them. */
     private final Map<Address, Member> reported = new HashMap<>();
+
+    /** The hash of the bytes of each member's metadata, as last read from the node. */
+    private final Map<NodeId, Long> contentHashes = new HashMap<>();
 
     /** Packets that are on the way to this node. */
     private final Queue<Arrival> arrivals = new ArrayDeque<>();
@@ -166,7 +170,6 @@ final class CheckedNode implements Outbox, SwimListener {
                 self);
         require(members.size() <= MemberList.CAPACITY, "knows too many members");
         require(members.size() == reported.size(), "reported", reported);
-        long hash = 0;
         for (Member member : members) {
             Member last = reported.get(member.id().address());
             require(member.equals(last), "lists", member, "but reported", last);
@@ -174,9 +177,11 @@ final class CheckedNode implements Outbox, SwimListener {
                     member.incarnation() <= WireFormat.MAX_COUNTER
                             && version(member) <= WireFormat.MAX_COUNTER;
             require(isAcceptable, "has a counter that others reject:", member);
-            hash += member.status().isLive() ? hash(member) : 0;
         }
-        require(hash == swim.viewHash(), "has a wrong view hash");
+        if (hash(members) != swim.viewHash()) {
+            readContentHashes(); // only now, because it is slow
+            require(hash(members) == swim.viewHash(), "has a wrong view hash");
+        }
         int health = swim.localHealth();
         require(health >= 0 && health < CONFIG.probe().healthCeiling(), "has a health of", health);
     }
@@ -190,22 +195,42 @@ final class CheckedNode implements Outbox, SwimListener {
 
     /** Checks that a read-only client learns of all members. */
     void checkView(long now) {
-        byte[] request = Packets.write(Packets.PEER, 0, new Message.ViewRequest(), List.of());
         Set<Address> view = new HashSet<>();
-        for (ByteBuffer part :
-                swim.answerReader(now, address, ByteBuffer.wrap(request), member -> List.of())) {
-            for (Rumor rumor : reader.read(TransportKind.TCP, address, part).rumors()) {
-                view.add(rumor.about().address());
-            }
-        }
+        view(now).forEach(rumor -> view.add(rumor.about().address()));
         require(view.equals(reported.keySet()), "shows only", view);
     }
 
+    private List<Rumor> view(long now) {
+        byte[] request = Packets.write(Packets.PEER, 0, new Message.ViewRequest(), List.of());
+        return swim
+                .answerReader(now, address, ByteBuffer.wrap(request), member -> List.of())
+                .stream()
+                .flatMap(part -> reader.read(TransportKind.TCP, address, part).rumors().stream())
+                .toList();
+    }
+
+    private void readContentHashes() {
+        contentHashes.clear();
+        for (Rumor rumor : view(0)) { // the time of a node never goes back, so 0 leaves it as it is
+            if (rumor instanceof Rumor.Metadata metadata) {
+                contentHashes.put(metadata.about(), MetadataCodec.hash(metadata.content()));
+            }
+        }
+    }
+
+    private long hash(List<Member> members) {
+        return members.stream()
+                .filter(member -> member.status().isLive())
+                .mapToLong(this::hash)
+                .sum();
+    }
+
     /** The formula of {@link MemberState#hash()}. */
-    private static long hash(Member member) {
+    private long hash(Member member) {
         long id = MemberState.hash(member.id().address());
         long hash = WireFormat.mix(id ^ Long.rotateLeft(member.id().generation(), 23));
-        return WireFormat.mix(hash ^ member.incarnation() ^ Long.rotateLeft(version(member), 41));
+        hash = WireFormat.mix(hash ^ member.incarnation() ^ Long.rotateLeft(version(member), 41));
+        return WireFormat.mix(hash ^ contentHashes.getOrDefault(member.id(), 0L));
     }
 
     static long version(Member member) {

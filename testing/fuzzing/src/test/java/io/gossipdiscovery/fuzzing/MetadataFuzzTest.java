@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 
 import io.gossipdiscovery.model.NodeMetadata;
+import io.gossipdiscovery.model.text.Printable;
 import io.gossipdiscovery.swim.message.MetadataCodec;
 
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import java.util.stream.Stream;
@@ -20,9 +22,12 @@ class MetadataFuzzTest {
     @MethodSource("samples")
     @FuzzTest
     void anyBytesAreReadOrRejected(byte[] bytes) {
-        NodeMetadata metadata = MetadataCodec.decode(1, bytes);
+        NodeMetadata metadata =
+                MetadataCodec.decode(
+                        1, bytes, reason -> assertThat(Printable.isPrintable(reason)).isTrue());
         if (metadata != null) {
-            assertThat(MetadataCodec.decode(1, MetadataCodec.encode(metadata))).isEqualTo(metadata);
+            assertThat(MetadataCodec.decode(1, MetadataCodec.encode(metadata), Assertions::fail))
+                    .isEqualTo(metadata);
         }
     }
 }

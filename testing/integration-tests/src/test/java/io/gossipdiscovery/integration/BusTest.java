@@ -49,7 +49,7 @@ class BusTest {
                             BusApplication.class,
                             "spring.config.import=file:" + file,
                             "spring.cloud.bus.trace.enabled=true",
-"spring.cloud.bus.env.enabled=true",
+                            "spring.cloud.bus.env.enabled=true",
                             // Without it, both carts have one bus id, because they share a JVM.
                             "spring.application.index=" + contexts.size(),
                             "management.endpoints.web.exposure.include=busrefresh,busenv",

@@ -1,6 +1,5 @@
 package io.gossipdiscovery.sim;
 
-import java.time.Instant;
 import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.encryption.KeyRing;
 import io.gossipdiscovery.encryption.PacketCipher;
@@ -13,6 +12,7 @@ import io.gossipdiscovery.swim.runtime.Outbox;
 import io.gossipdiscovery.swim.runtime.SwimListener;
 
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
@@ -42,7 +42,9 @@ final class EncryptedSwim implements Protocol.Factory {
                 new PacketCipher(
                         config.cluster(),
                         KeyRing.parse(List.of(KEY), config.cluster()),
-                        new SplittableRandom(seed), () -> Instant.EPOCH, () -> 0);
+                        new SplittableRandom(seed),
+                        () -> Instant.EPOCH,
+                        () -> 0);
         return new SwimProtocol(
                 self, config, random, new EncryptedOutbox(outbox, cipher), listener) {
             @Override

@@ -1,0 +1,50 @@
+package io.gossipdiscovery.spring.discovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.spring.Applications;
+import io.gossipdiscovery.spring.node.GossipNode;
+import io.micrometer.core.instrument.MeterRegistry;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.context.ConfigurableApplicationContext;
+
+import java.time.Duration;
+
+@ExtendWith(OutputCaptureExtension.class)
+class DroppedInstanceTest {
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+
+    @Test
+    void anInstanceAtTheMetadataAddressOfACloudIsHiddenCountedAndNamedOnce(CapturedOutput output) {
+        try (Applications applications = new Applications()) {
+            ConfigurableApplicationContext caller = applications.start("caller");
+            DiscoveryClient client = caller.getBean(DiscoveryClient.class);
+            GossipDiscovery other =
+                    applications.start("other").getBean(GossipNode.class).discovery();
+
+            other.register(Instance.of("secrets", "1", "169.254.169.254", 80));
+            for (String service : new String[] {"cart", "stock"}) {
+                other.register(Instance.of(service, "1", "127.0.0.1", 80));
+                await().atMost(LIMIT).until(() -> !client.getInstances(service).isEmpty());
+            }
+
+            assertThat(client.getServices()).contains("other").doesNotContain("secrets");
+            assertThat(
+                            caller.getBean(MeterRegistry.class)
+                                    .get("gossip.rejected")
+                                    .tag("reason", "invalid_instance")
+                                    .functionCounter()
+                                    .count())
+                    .isGreaterThanOrEqualTo(2);
+        }
+        assertThat(output.getAll()).containsOnlyOnce("the host of secrets is '169.254.169.254'");
+    }
+}
