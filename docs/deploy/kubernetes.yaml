@@ -2,7 +2,7 @@
 # No rights at the API server are needed: nodes find each other by DNS.
 #
 # First create the key that encrypts the traffic between nodes:
-#   kubectl create secret generic shop-gossip --from-literal=key="$(openssl rand -base64 32)"
+#   openssl rand -base64 32 | kubectl create secret generic shop-gossip --from-file=key=/dev/stdin
 apiVersion: v1
 kind: Service
 metadata:
