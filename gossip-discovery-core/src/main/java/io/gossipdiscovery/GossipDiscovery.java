@@ -25,6 +25,7 @@ import io.gossipdiscovery.transport.Counters;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
@@ -45,7 +46,7 @@ import java.util.function.Supplier;
  *
  * <p>Thread-safe. Getters do no I/O. If the network is down or the node is closed, they return the
  * last known state. Callbacks run off the event loop, except for listeners passed to {@link
- * #start}. All threads are daemons.
+ * #start}. Futures complete on threads of this node. All threads are daemons.
  */
 public final class GossipDiscovery implements AutoCloseable {
     private final Node node;
@@ -103,10 +104,10 @@ public final class GossipDiscovery implements AutoCloseable {
 
     /**
      * Calls the watcher with the current catalog of services, and again after each change. The
-     * watcher runs on this node's thread for application callbacks.
+     * watchers of this method share one thread of this node.
      */
     public Subscription watch(Consumer<Catalog> watcher) {
-        return watch(this::catalog, watcher, node.callbacks());
+        return watch(this::catalog, watcher, node.watcherThread());
     }
 
     /**
@@ -167,7 +168,7 @@ public final class GossipDiscovery implements AutoCloseable {
     /**
      * Returns a future that completes when enough peers have acknowledged this node's current
      * instances. On timeout, the future completes normally with the count so far. It fails if this
-     * node is closed first.
+     * node is closed first, or while it starts again after a {@link #failure}.
      *
      * @param fraction part of the other live nodes that must confirm, 0 to 1
      */
@@ -176,8 +177,8 @@ public final class GossipDiscovery implements AutoCloseable {
     }
 
     /**
-     * Announces this node's instances as {@code DRAINING}, so callers prefer other instances. The
-     * future completes when all peers have acknowledged the change, or on timeout.
+     * Announces this node's {@code UP} instances as {@code DRAINING}, so callers prefer other
+     * instances. The future completes when all peers have acknowledged the change, or on timeout.
      *
      * @param timeout maximum time to wait; the instances stay draining
      */
@@ -235,7 +236,11 @@ public final class GossipDiscovery implements AutoCloseable {
     /**
      * Leaves the cluster and closes this node. The future completes when this node is closed.
      *
-     * @param grace maximum time to send the leave message
+     * <p>If this node has published events, it first waits until all members have confirmed them. A
+     * node that has just started joins the cluster for that. If the time runs out, it tells these
+     * members of their loss and logs a warning.
+     *
+     * @param grace maximum time for the events and the leave message
      */
     public CompletableFuture<Void> leave(Duration grace) {
         return node.leave(grace);
@@ -320,6 +325,15 @@ public final class GossipDiscovery implements AutoCloseable {
      */
     public Duration cpuTime() {
         return node.cpuTime();
+    }
+
+    /**
+     * Returns why this node does not work now, or empty if it makes progress. After an {@link
+     * OutOfMemoryError} on its thread, a node starts again by itself with a new id. Meanwhile the
+     * catalog does not change, and other nodes avoid this one.
+     */
+    public Optional<String> failure() {
+        return node.failure();
     }
 
     /** Returns true until this node is closed. */

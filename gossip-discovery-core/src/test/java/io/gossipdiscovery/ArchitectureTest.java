@@ -8,8 +8,10 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 
@@ -20,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,6 +37,7 @@ class ArchitectureTest {
             List.of(
                     "io.gossipdiscovery",
                     "io.gossipdiscovery.node",
+                    "io.gossipdiscovery.engine",
                     "io.gossipdiscovery.seeds",
                     "io.gossipdiscovery.transport",
                     "io.gossipdiscovery.encryption",
@@ -240,5 +244,25 @@ class ArchitectureTest {
                     .filter(file -> !file.toString().contains("target"))
                     .toList();
         }
+    }
+
+    /** The application may have filled the common pool, which these calls would use. */
+    @Test
+    void nothingRunsInTheCommonPool() {
+        noClasses()
+                .should()
+                .callMethodWhere(
+                        DescribedPredicate.<JavaMethodCall>describe(
+                                "an asynchronous method without an executor",
+                                call ->
+                                        call.getName().endsWith("Async")
+                                                && call.getTarget().getRawParameterTypes().stream()
+                                                        .noneMatch(
+                                                                type ->
+                                                                        type.isEquivalentTo(
+                                                                                Executor.class))))
+                .orShould()
+                .callMethodWhere(target(nameMatching("commonPool|parallel|parallelStream")))
+                .check(CLASSES);
     }
 }

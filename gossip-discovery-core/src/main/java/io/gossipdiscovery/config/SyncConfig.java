@@ -12,8 +12,8 @@ import java.time.Duration;
  * @param joinInterval how often a node without peers asks its seeds. Default 1 s
  * @param rejoinInterval how often a node with peers tries a seed or a dead member, to heal
  *     partitions. Longer in large clusters. Default 2 s
- * @param forgetAfter how long dead members are remembered. A partition that lasts longer heals
- *     through seeds only. Default 1 h
+ * @param forgetAfter how long dead members are remembered. Their addresses are tried for as long
+ *     again. A partition that lasts longer heals through seeds only. Default 1 h
  */
 public record SyncConfig(
         Duration quiet,

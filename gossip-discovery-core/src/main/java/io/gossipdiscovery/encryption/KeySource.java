@@ -82,6 +82,8 @@ public final class KeySource {
                 }
             }
             problem = "";
+        } catch (OutOfMemoryError e) { // would end the polling for good
+            latest = List.of();
         } catch (IllegalArgumentException e) {
             String message = String.valueOf(e.getMessage());
             if (!problem.equals(message)) {

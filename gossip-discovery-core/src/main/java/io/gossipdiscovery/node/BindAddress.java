@@ -72,6 +72,15 @@ final class BindAddress {
         }
     }
 
+    /** Opens the port that this node had before. If that fails, opens one as at the start. */
+    Transport bindAgain(Network network, EventLoopThread eventLoop, int port) {
+        try {
+            return network.bind(eventLoop, address.inet(), port);
+        } catch (IOException e) {
+            return bind(network, eventLoop);
+        }
+    }
+
     /** Returns the address that other nodes use. */
     Address advertised(int boundPort) {
         return advertised.withPort(bind.advertisedPort() != 0 ? bind.advertisedPort() : boundPort);

@@ -1,11 +1,10 @@
 package io.gossipdiscovery.node;
 
+import io.gossipdiscovery.engine.Supervisor;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.NodeMetadata;
-import io.gossipdiscovery.swim.Swim;
 import io.gossipdiscovery.swim.message.MetadataCodec;
-import io.gossipdiscovery.transport.ProtocolDriver;
 
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -18,10 +17,10 @@ import java.util.function.BooleanSupplier;
 /** The service instances of this node, in the order of their registration. Thread-safe. */
 public final class LocalServices {
     private final SortedMap<String, String> labels;
-    private final Swim swim;
-    private final ProtocolDriver driver;
+    private final Supervisor supervisor;
     private final BooleanSupplier isActive;
     private final AtomicBoolean isPublishing = new AtomicBoolean();
+
     private volatile Map<Instance.Key, Instance> byKey = Map.of();
 
     /**
@@ -30,13 +29,9 @@ public final class LocalServices {
      * @param isActive tells whether this node is a cluster member that has not begun to leave
      */
     LocalServices(
-            SortedMap<String, String> labels,
-            Swim swim,
-            ProtocolDriver driver,
-            BooleanSupplier isActive) {
+            SortedMap<String, String> labels, Supervisor supervisor, BooleanSupplier isActive) {
         this.labels = labels;
-        this.swim = swim;
-        this.driver = driver;
+        this.supervisor = supervisor;
         this.isActive = isActive;
     }
 
@@ -63,11 +58,12 @@ public final class LocalServices {
         return update(List.of(key), List.of());
     }
 
-    /** Marks all instances as draining. */
+    /** Marks the instances that are UP as draining. The others must not become callable. */
     public synchronized void drain() {
         update(
                 List.of(),
                 instances().stream()
+                        .filter(instance -> instance.status() == InstanceStatus.UP)
                         .map(instance -> instance.withStatus(InstanceStatus.DRAINING))
                         .toList());
     }
@@ -90,12 +86,27 @@ public final class LocalServices {
 
     /** Announces the instances. Changes in quick succession are sent together. */
     private void publish() {
-        if (isPublishing.compareAndSet(false, true)) {
-            driver.command(
-                    now -> {
-                        isPublishing.set(false);
-                        swim.setInstances(now, instances());
-                    });
+        if (!isPublishing.compareAndSet(false, true)) {
+            return;
         }
+        boolean isQueued = false;
+        try {
+            isQueued =
+                    supervisor.command(
+                            (swim, now) -> {
+                                isPublishing.set(false);
+                                swim.setInstances(now, instances());
+                            });
+        } finally {
+            if (!isQueued) {
+                isPublishing.set(false);
+            }
+        }
+    }
+
+    /** Announces the instances through a new engine. The old one may have lost the last change. */
+    void publishAgain() {
+        isPublishing.set(false);
+        publish();
     }
 }

@@ -19,132 +19,114 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/**
- * Dispatches received messages to application callbacks, one at a time. If the callback queue is
- * full, events are dropped and reported as {@link EventsLost}.
- */
+/** Passes events, questions and answers from the event loop to the threads of the application. */
 final class MessageHandlers implements SwimListener {
-    /** Memory limit for queued messages. Above it, new events and requests are dropped. */
-    static final long MAX_WAITING_BYTES = 16L << 20;
+    /**
+     * Maximum number of questions that wait for answers. At the limit, further ones are refused.
+     */
+    static final int MAX_OPEN_QUESTIONS = 64;
 
-    /** Estimated memory overhead of a queued message, excluding its payload. */
-    private static final int MESSAGE_BYTES = 200;
+    /**
+     * Maximum number of questions that are open, or whose answers the application is still
+     * handling. At the limit, further ones are refused.
+     */
+    private static final int MAX_UNFINISHED_QUESTIONS = 2 * MAX_OPEN_QUESTIONS;
 
     private static final Logger log = LoggerFactory.getLogger(Node.class);
 
-    private final Executor callbacks;
+    private record Handler(Function<byte[], byte @Nullable []> function, CallbackQueue queue) {}
+
+    private final Threads threads;
     private final BiConsumer<NodeId, Message.Answer> sender;
-    private final List<Consumer<Object>> subscribers = new CopyOnWriteArrayList<>();
-    private final Map<String, Function<byte[], byte @Nullable []>> questionHandlers =
-            new ConcurrentHashMap<>();
+    private final CallbackQueue questionQueue;
+    private final List<EventQueue> eventQueues = new CopyOnWriteArrayList<>();
+    private final Map<String, Handler> handlers = new ConcurrentHashMap<>();
     private final Map<Long, OpenQuestion> openQuestions = new ConcurrentHashMap<>();
-    private final Map<NodeId, EventsLost> lost = new LinkedHashMap<>(); // guarded by itself
-    private final AtomicLong waitingBytes = new AtomicLong();
+    private final AtomicInteger unfinishedQuestions = new AtomicInteger();
 
     /**
      * Creates a dispatcher with no subscribers or handlers.
      *
-     * @param callbacks runs the application's callbacks, one at a time
      * @param sender sends an answer to the node that asked
      */
-    MessageHandlers(Executor callbacks, BiConsumer<NodeId, Message.Answer> sender) {
-        this.callbacks = callbacks;
+    MessageHandlers(Threads threads, BiConsumer<NodeId, Message.Answer> sender) {
+        this.threads = threads;
         this.sender = sender;
+        questionQueue = new CallbackQueue(threads.questions());
     }
 
-    /** Registers a subscriber for {@link UserEvent} or {@link EventsLost} notifications. */
-    <T> Subscription subscribe(Class<T> type, Consumer<T> subscriber) {
-        Consumer<Object> added =
-                message -> {
-                    if (type.isInstance(message)) {
-                        subscriber.accept(type.cast(message));
-                    }
-                };
-        subscribers.add(added);
-        return () -> subscribers.remove(added);
+    /** Returns the queues that get events. Thread-safe and mutable. */
+    List<EventQueue> eventQueues() {
+        return eventQueues;
     }
 
     @Override
     public void eventReceived(UserEvent event) {
-        if (isFull()) {
-            eventsLost(new EventsLost(event.publisher(), event.number(), event.number()));
-        } else if (!subscribers.isEmpty()) {
-            run(event.payload().length, () -> pass(event));
-        }
+        eventQueues.forEach(queue -> queue.eventReceived(event));
     }
 
-    /** Queues a lost-events notification. Pending notifications are merged per publisher. */
     @Override
-    public void eventsLost(EventsLost events) {
-        synchronized (lost) {
-            if (lost.isEmpty()) {
-                run(0, this::passLost);
-            }
-            lost.merge(
-                    events.publisher(),
-                    events,
-                    (a, b) -> new EventsLost(a.publisher(), a.from(), b.to()));
-        }
+    public void eventsLost(EventsLost lost) {
+        eventQueues.forEach(queue -> queue.eventsLost(lost));
     }
 
-    private void passLost() {
-        List<EventsLost> all;
-        synchronized (lost) {
-            all = List.copyOf(lost.values());
-            lost.clear();
-        }
-        all.forEach(this::pass);
+    /** Registers a handler of the application. */
+    Subscription answer(String name, Function<byte[], byte @Nullable []> function) {
+        Handler handler = new Handler(function, questionQueue);
+        handlers.put(name, handler);
+        return () -> handlers.remove(name, handler);
     }
 
-    private void pass(Object message) {
-        subscribers.forEach(subscriber -> runSafely(() -> subscriber.accept(message)));
+    /** Registers a handler of the node itself, which does not wait for those of the application. */
+    void answerInBackground(String name, Function<byte[], byte @Nullable []> function) {
+        handlers.put(name, new Handler(function, new CallbackQueue(threads.background())));
     }
 
-    Subscription answer(String name, Function<byte[], byte @Nullable []> handler) {
-        questionHandlers.put(name, handler);
-        return () -> questionHandlers.remove(name, handler);
-    }
-
+    /** Queues the handler. If its queue is full, the asker lists this node as missing. */
     @Override
     public void questionReceived(NodeId asker, Message.Question question) {
-        Function<byte[], byte @Nullable []> handler = questionHandlers.get(question.name());
+        Handler handler = handlers.get(question.name());
         if (handler == null) {
             sender.accept(asker, new Message.Answer(question.sequence(), null));
-        } else if (!isFull()) {
-            run(question.payload().length, () -> answer(asker, question, handler));
+        } else if (!handler.queue.isFull()) {
+            handler.queue.add(question.payload().length, () -> answer(asker, question, handler));
         }
     }
 
-    private void answer(
-            NodeId asker, Message.Question question, Function<byte[], byte @Nullable []> handler) {
-        byte[] payload = handler.apply(question.payload());
+    private void answer(NodeId asker, Message.Question question, Handler handler) {
+        byte[] payload = handler.function.apply(question.payload());
         if (payload != null) {
             Limits.checkMessage(question.name(), payload);
         }
         sender.accept(asker, new Message.Answer(question.sequence(), payload));
     }
 
-    int openQuestions() {
-        return openQuestions.size();
-    }
-
     /**
-     * Prepares to receive the answers to a request of this node. The future completes when the
+     * Prepares to receive the answers to a question of this node. The future completes when the
      * protocol calls {@link #questionEnded}.
      *
-     * @param sequence the number that identifies the request
      * @param onAnswer called for each answer when it arrives
+     * @throws IllegalStateException if there are too many questions
      */
-    CompletableFuture<Answers> expectAnswers(long sequence, BiConsumer<NodeId, byte[]> onAnswer) {
-        CompletableFuture<Answers> result = new CompletableFuture<>();
-        openQuestions.put(sequence, new OpenQuestion(onAnswer, new LinkedHashMap<>(), result));
-        return result;
+    synchronized CompletableFuture<Answers> expectAnswers(
+            long sequence, BiConsumer<NodeId, byte[]> onAnswer) {
+        if (openQuestions.size() >= MAX_OPEN_QUESTIONS) {
+            throw new IllegalStateException(
+                    "More than " + MAX_OPEN_QUESTIONS + " questions wait for answers");
+        }
+        if (unfinishedQuestions.get() >= MAX_UNFINISHED_QUESTIONS) {
+            throw new IllegalStateException(
+                    "The application is still handling the answers to earlier questions");
+        }
+        OpenQuestion question = new OpenQuestion(onAnswer);
+        openQuestions.put(sequence, question);
+        unfinishedQuestions.incrementAndGet();
+        return question.result;
     }
 
     @Override
@@ -152,53 +134,54 @@ final class MessageHandlers implements SwimListener {
         OpenQuestion question = openQuestions.get(sequence);
         if (question != null && payload != null) {
             question.answers.put(member, payload);
-            run(payload.length, () -> question.onAnswer.accept(member, payload));
+            question.callbacks =
+                    question.callbacks.thenRunAsync(
+                            () -> question.pass(member, payload), threads.futures());
         }
     }
 
     @Override
     public void questionEnded(long sequence, List<NodeId> missing) {
+        end(sequence, question -> question.result.complete(new Answers(question.answers, missing)));
+    }
+
+    /** Cancels the future of a question that will never end otherwise. */
+    void cancel(long sequence) {
+        end(sequence, question -> question.result.cancel(false));
+    }
+
+    void cancelAll() {
+        openQuestions.keySet().forEach(this::cancel);
+    }
+
+    private void end(long sequence, Consumer<OpenQuestion> completion) {
         OpenQuestion question = openQuestions.remove(sequence);
         if (question != null) {
-            Answers answers = new Answers(question.answers, missing);
-            question.result.completeAsync(() -> answers); // keeps callbacks off the event loop
+            CompletableFuture.runAsync(() -> completion.accept(question), threads.futures())
+                    .runAfterBoth(question.callbacks, unfinishedQuestions::decrementAndGet);
         }
     }
 
-    /** Cancels the futures of all requests that are still waiting for answers. */
-    void close() {
-        openQuestions.values().forEach(question -> question.result.cancel(false));
-    }
+    /** A question of this node that is waiting for answers. */
+    private static final class OpenQuestion {
+        private final BiConsumer<NodeId, byte[]> onAnswer;
+        private final Map<NodeId, byte[]> answers = new LinkedHashMap<>();
+        private final CompletableFuture<Answers> result = new CompletableFuture<>();
 
-    private boolean isFull() {
-        return waitingBytes.get() > MAX_WAITING_BYTES;
-    }
+        /** Completes when {@link #onAnswer} has handled all answers so far. */
+        private volatile CompletableFuture<Void> callbacks =
+                CompletableFuture.completedFuture(null);
 
-    /**
-     * Queues an application callback. Until it runs, its payload counts towards {@link
-     * #MAX_WAITING_BYTES}.
-     */
-    private void run(int payloadBytes, Runnable code) {
-        long bytes = MESSAGE_BYTES + payloadBytes;
-        waitingBytes.addAndGet(bytes);
-        callbacks.execute(
-                () -> {
-                    waitingBytes.addAndGet(-bytes);
-                    runSafely(code);
-                });
-    }
+        private OpenQuestion(BiConsumer<NodeId, byte[]> onAnswer) {
+            this.onAnswer = onAnswer;
+        }
 
-    private static void runSafely(Runnable code) {
-        try {
-            code.run();
-        } catch (Throwable e) { // code of the application may throw anything
-            log.error("The application failed to handle an event, a question or an answer", e);
+        private void pass(NodeId member, byte[] payload) {
+            try {
+                onAnswer.accept(member, payload);
+            } catch (Throwable e) { // code of the application may throw anything
+                log.error("The application failed to handle an answer", e);
+            }
         }
     }
-
-    /** A request sent with {@link Messaging#ask} that is still waiting for answers. */
-    private record OpenQuestion(
-            BiConsumer<NodeId, byte[]> onAnswer,
-            Map<NodeId, byte[]> answers,
-            CompletableFuture<Answers> result) {}
 }

@@ -7,6 +7,8 @@ import io.gossipdiscovery.encryption.KeyRing;
 import io.gossipdiscovery.encryption.KeySource;
 import io.gossipdiscovery.encryption.KeyWarnings;
 import io.gossipdiscovery.encryption.PacketCipher;
+import io.gossipdiscovery.engine.Engine;
+import io.gossipdiscovery.engine.Supervisor;
 import io.gossipdiscovery.history.DroppedInstances;
 import io.gossipdiscovery.history.EventLog;
 import io.gossipdiscovery.history.History;
@@ -15,6 +17,7 @@ import io.gossipdiscovery.model.EncryptionStatus;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.Visibility;
+import io.gossipdiscovery.model.messaging.EventsLost;
 import io.gossipdiscovery.seeds.Seeds;
 import io.gossipdiscovery.swim.Swim;
 import io.gossipdiscovery.swim.message.Message;
@@ -36,7 +39,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutionException;
@@ -44,7 +47,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 
 /**
  * Wires together the components of a node, and starts and stops them in order. Thread-safe.
@@ -52,7 +54,7 @@ import java.util.function.Consumer;
  * <p>If {@link #close} is already in progress, a second call waits for it to finish. Calls from the
  * node's own threads do not wait.
  */
-public final class Node implements ProtocolDriver.Owner, SwimListener {
+public final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener {
     private static final Logger log = LoggerFactory.getLogger(Node.class);
 
     /** Wall clock for the start time in the node's id and for history timestamps. */
@@ -60,24 +62,28 @@ public final class Node implements ProtocolDriver.Owner, SwimListener {
 
     private static final Duration MAX_GRACE = Duration.ofDays(1);
 
+    /** Part of the grace time that is kept for the leave message, at most half of it. */
+    private static final long LEAVE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
     /**
-     * Maximum time to wait for the event loop to start, or for another thread to close the node.
+     * * Maximum time to wait for the event loop to start, or for another thread to close the node.
      */
     private static final long WAIT_SECONDS = 5;
 
     private final GossipConfig config;
-    private final EventLoopThread eventLoop;
+    private final BindAddress bind;
+    private final Network network;
+    private final SecureRandom random = new SecureRandom();
     private final KeySource keySource;
     private final PacketCipher cipher;
-    private final Transport transport;
+    private final KeyWarnings keyWarnings;
     private final Threads threads;
     private final NodeView view;
     private final History history;
     private final Warnings warnings;
     private final PeerSearch peerSearch;
     private final List<SwimListener> listeners = new ArrayList<>();
-    private final Swim swim;
-    private final ProtocolDriver driver;
+    private final Supervisor supervisor;
     private final LocalServices services;
     private final Waits waits;
     private final MessageHandlers messageHandlers;
@@ -91,37 +97,36 @@ public final class Node implements ProtocolDriver.Owner, SwimListener {
     private final CompletableFuture<Void> leaveSent = new CompletableFuture<>();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
+    /** Whether a failed engine had events that were not confirmed. Used by the supervisor. */
+    private boolean hasLostEvents;
+
     private Node(
             GossipConfig config,
             Seeds seeds,
-            Address address,
+            Network network,
+            BindAddress bind,
             EventLoopThread eventLoop,
-            Transport transport,
             List<SwimListener> listeners) {
         this.config = config;
-        this.eventLoop = eventLoop;
-        SecureRandom random = new SecureRandom();
-        NodeId self = NodeId.of(address, CLOCK.instant(), random.nextInt());
+        this.network = network;
+        this.bind = bind;
+        Transport transport = bind.bind(network, eventLoop);
+        NodeId self = newId(transport);
         threads = new Threads(transport.port());
         keySource = new KeySource(config);
         cipher = new PacketCipher(config.cluster(), keySource.read(), random);
-        KeyWarnings keyWarnings = new KeyWarnings(log, threads::log);
-        this.transport = new EncryptedTransport(transport, cipher, keyWarnings);
+        keyWarnings = new KeyWarnings(log, threads::log);
         view = new NodeView(self, threads.background());
         history =
                 new History(
                         self, CLOCK, eventLoop.counters()::bytes, new EventLog(log, threads::log));
-        warnings = new Warnings(view, threads);
+        warnings = new Warnings(view, threads, !seeds.answers().isEmpty());
         peerSearch = new PeerSearch(config, seeds, view, threads, keyWarnings);
-        messageHandlers = new MessageHandlers(threads.callbacks(), this::answer);
-
-        Random protocolRandom = new Random(random.nextLong());
-        swim = new Swim(self, config, protocolRandom, this.transport, this::notifyListeners);
-        driver = new ProtocolDriver(eventLoop, this.transport, swim, this::notifyListeners, this);
-        services = new LocalServices(config.labels(), swim, driver, this::isActive);
-        waits = new Waits(swim, driver);
-        messaging = new Messaging(swim, driver, view, messageHandlers, this::isActive);
-
+        supervisor = new Supervisor(newEngine(self, eventLoop, transport), this);
+        messageHandlers = new MessageHandlers(threads, this::answer);
+        services = new LocalServices(config.labels(), supervisor, this::isActive);
+        waits = new Waits(supervisor, threads.futures());
+        messaging = new Messaging(supervisor, view, threads, messageHandlers, this::isActive);
         this.listeners.addAll(
                 List.of(counters(), view, history, warnings, messageHandlers, waits, this));
         this.listeners.add(new DroppedInstances(log, threads::log, CLOCK));
@@ -133,11 +138,8 @@ public final class Node implements ProtocolDriver.Owner, SwimListener {
         BindAddress bind = new BindAddress(config);
         EventLoopThread eventLoop = EventLoopThread.open();
         try {
-            Transport transport = bind.bind(network, eventLoop);
-            eventLoop.rename("gossip-" + transport.port());
-            Address address = bind.advertised(transport.port());
-            Node node = new Node(config, seeds, address, eventLoop, transport, listeners);
-            node.begin(bind);
+            Node node = new Node(config, seeds, network, bind, eventLoop, listeners);
+            node.begin();
             return node;
         } catch (RuntimeException | Error e) {
             eventLoop.close();
@@ -145,19 +147,53 @@ public final class Node implements ProtocolDriver.Owner, SwimListener {
         }
     }
 
-    private void begin(BindAddress bind) {
-        eventLoop.firstFailure().thenAcceptAsync(Node::logFailure, threads::log);
-        driver.start();
+    private void begin() {
+        messageHandlers.answerInBackground(OwnState.QUESTION, question -> OwnState.answer(this));
+        supervisor.start();
         await(started);
-        peerSearch.start(
-                eventLoop,
-                found -> {
-                    List<Address> reachable = found.stream().filter(bind::reaches).toList();
-                    driver.command(now -> swim.setSeeds(now, reachable));
-                });
+        peerSearch.start(supervisor.engine().eventLoop(), this::seedsFound);
         keySource.watch(threads.background(), cipher);
-        messaging.answer(OwnState.QUESTION, question -> OwnState.answer(this));
         log.info("Node {} started in cluster '{}'", view.self().address(), config.cluster());
+    }
+
+    private void seedsFound(List<Address> found) {
+        List<Address> reachable = found.stream().filter(bind::reaches).toList();
+        supervisor.command((swim, now) -> swim.setSeeds(now, reachable));
+    }
+
+    private NodeId newId(Transport transport) {
+        return NodeId.of(bind.advertised(transport.port()), CLOCK.instant(), random.nextInt());
+    }
+
+    private Engine newEngine(NodeId self, EventLoopThread eventLoop, Transport transport) {
+        eventLoop.rename("gossip-" + transport.port());
+        eventLoop.firstFailure().thenAcceptAsync(Warnings::logFailure, threads::log);
+        Transport encrypted = new EncryptedTransport(transport, cipher, keyWarnings);
+        return new Engine(config, self, eventLoop, encrypted, listeners, this);
+    }
+
+    @Override
+    public Engine replace(Engine failed) {
+        hasLostEvents |= messaging.hasUnconfirmedEvents();
+        messaging.reset();
+        waits.cancelAll();
+        EventLoopThread eventLoop = failed.eventLoop().openSuccessor();
+        try {
+            Transport transport = bind.bindAgain(network, eventLoop, failed.transport().port());
+            Engine next = newEngine(newId(transport), eventLoop, transport);
+            next.startAfter(view.members(), hasLostEvents);
+            return next;
+        } catch (RuntimeException | Error e) {
+            eventLoop.close();
+            throw e;
+        }
+    }
+
+    @Override
+    public void replaced() {
+        services.publishAgain();
+        peerSearch.start(supervisor.engine().eventLoop(), this::seedsFound);
+        messageHandlers.eventsLost(new EventsLost(view.self(), 0, 0));
     }
 
     public GossipConfig config() {
@@ -168,9 +204,8 @@ public final class Node implements ProtocolDriver.Owner, SwimListener {
         return view;
     }
 
-    /** Returns the single-threaded executor for application callbacks. */
-    public Executor callbacks() {
-        return threads.callbacks();
+    public Executor watcherThread() {
+        return threads.watchers();
     }
 
     public LocalServices services() {
@@ -194,15 +229,15 @@ public final class Node implements ProtocolDriver.Owner, SwimListener {
     }
 
     private void answer(NodeId asker, Message.Answer answer) {
-        driver.command(now -> swim.answer(now, asker, answer));
+        supervisor.command((swim, now) -> swim.answer(now, asker, answer));
     }
 
     public Counters counters() {
-        return eventLoop.counters();
+        return supervisor.engine().eventLoop().counters();
     }
 
     public Duration cpuTime() {
-        return eventLoop.cpuTime();
+        return supervisor.engine().eventLoop().cpuTime();
     }
 
     public History history() {
@@ -238,9 +273,13 @@ public final class Node implements ProtocolDriver.Owner, SwimListener {
         return !isClosing.get();
     }
 
+    public Optional<String> failure() {
+        return supervisor.failure();
+    }
+
     public CompletableFuture<Void> joined() {
         // The asynchronous stage keeps callbacks of the application off the event loop.
-        return joined.isDone() ? joined.copy() : joined.thenRunAsync(() -> {});
+        return joined.isDone() ? joined.copy() : joined.thenRunAsync(() -> {}, threads.futures());
     }
 
     /** Returns whether this node is running and has not begun to leave the cluster. */
@@ -249,7 +288,7 @@ public final class Node implements ProtocolDriver.Owner, SwimListener {
     }
 
     public void reportUnreachable(NodeId owner, String host, int port) {
-        driver.command(now -> swim.reportUnreachable(now, owner, host, port));
+        supervisor.command((swim, now) -> swim.reportUnreachable(now, owner, host, port));
     }
 
     public List<Instance> unreachableInstances() {
@@ -257,7 +296,7 @@ public final class Node implements ProtocolDriver.Owner, SwimListener {
     }
 
     public void checkNow(Address address) {
-        driver.command(now -> swim.checkNow(now, address));
+        supervisor.command((swim, now) -> swim.checkNow(now, address));
     }
 
     public CompletableFuture<Visibility> awaitVisible(double fraction, Duration timeout) {
@@ -266,10 +305,13 @@ public final class Node implements ProtocolDriver.Owner, SwimListener {
 
     public CompletableFuture<Void> leave(Duration grace) {
         if (isRunning() && isLeaving.compareAndSet(false, true)) {
-            driver.command(swim::leave);
-            long graceMillis = (grace.compareTo(MAX_GRACE) < 0 ? grace : MAX_GRACE).toMillis();
+            long graceNanos = (grace.compareTo(MAX_GRACE) < 0 ? grace : MAX_GRACE).toNanos();
+            long waitNanos = Math.max(graceNanos / 2, graceNanos - LEAVE_NANOS);
+            if (!supervisor.command((swim, now) -> swim.leave(now, waitNanos))) {
+                leaveSent.complete(null);
+            }
             threads.background()
-                    .schedule(() -> leaveSent.complete(null), graceMillis, TimeUnit.MILLISECONDS);
+                    .schedule(() -> leaveSent.complete(null), graceNanos, TimeUnit.NANOSECONDS);
             leaveSent.thenRun(() -> threads.runInNewThread(this::close));
         }
         return closed.copy();
@@ -277,22 +319,23 @@ public final class Node implements ProtocolDriver.Owner, SwimListener {
 
     public void close() {
         if (!isClosing.compareAndSet(false, true)) {
-            if (!threads.isCurrent() && !eventLoop.isCurrentThread()) {
+            if (!threads.isCurrent() && !supervisor.engine().eventLoop().isCurrentThread()) {
                 await(closed);
             }
             return;
         }
         try {
             view.close();
-            driver.stop();
-            transport.close();
-            eventLoop.close();
+            supervisor.close();
+            if (messaging.hasUnconfirmedEvents()) {
+                warnings.eventsUnconfirmed(List.of());
+            }
         } finally {
             threads.close();
             log.info("Node {} stopped", view.self().address());
             joined.cancel(false);
             waits.close();
-            messageHandlers.close();
+            messaging.close();
             closed.complete(null);
         }
     }
@@ -300,16 +343,17 @@ public final class Node implements ProtocolDriver.Owner, SwimListener {
     @Override
     public void leaveCompleted() {
         // Flush in a later task, because a flush may call the protocol, which is running now.
-        driver.command(
-                now -> {
-                    transport.flush();
+        supervisor.command(
+                (swim, now) -> {
+                    supervisor.engine().transport().flush();
                     leaveSent.complete(null);
                 });
     }
 
     @Override
-    public void turnEnded() {
+    public void turnEnded(Swim swim) {
         view.publish(swim);
+        messaging.turnEnded(swim);
         if (view.peers() > 0) {
             joined.complete(null);
         }
@@ -329,28 +373,6 @@ public final class Node implements ProtocolDriver.Owner, SwimListener {
             lines.addAll(OwnState.lines(this));
         }
         return lines;
-    }
-
-    /** Passes an event to each listener, even if an earlier listener throws. */
-    private void notifyListeners(Consumer<SwimListener> event) {
-        for (SwimListener listener : listeners) {
-            try {
-                event.accept(listener);
-            } catch (RuntimeException | LinkageError | AssertionError e) {
-                failed(e);
-            }
-        }
-    }
-
-    @Override
-    public void failed(Throwable e) {
-        eventLoop.failed(e);
-    }
-
-    private static void logFailure(Throwable e) {
-        log.error(
-                "Skipped an event because its handler failed. Further failures are only counted",
-                e);
     }
 
     /**

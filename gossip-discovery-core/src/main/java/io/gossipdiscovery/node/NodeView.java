@@ -138,6 +138,8 @@ public final class NodeView implements SwimListener {
     @Override
     public void rejoinChanged(boolean isRejoining) {
         this.isRejoining = isRejoining;
+        isChanged = true;
+        isNotifying.set(false); // a failed engine may have set it without starting the task
     }
 
     @Override

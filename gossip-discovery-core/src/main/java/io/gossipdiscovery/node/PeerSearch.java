@@ -6,6 +6,7 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.seeds.Seeds;
 import io.gossipdiscovery.transport.EventLoopThread;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -38,6 +40,7 @@ final class PeerSearch {
     private final Threads threads;
     private final KeyWarnings keyWarnings;
     private final Map<Address, String> failures = new ConcurrentHashMap<>();
+    private @Nullable Future<?> nextLookUp; // used on the thread for seeds
 
     PeerSearch(
             GossipConfig config,
@@ -52,7 +55,10 @@ final class PeerSearch {
         this.keyWarnings = keyWarnings;
     }
 
-    /** Starts resolving the seeds periodically. Passes the addresses to {@code found} each time. */
+    /**
+     * Starts resolving the seeds periodically, for a new engine. Passes the addresses to {@code
+     * found} each time.
+     */
     void start(EventLoopThread eventLoop, Consumer<List<Address>> found) {
         if (seeds.isLiteral()) {
             seeds.resolve(found); // IP addresses need no look-up, and so no thread
@@ -63,9 +69,12 @@ final class PeerSearch {
     }
 
     private void lookUp(Consumer<List<Address>> found) {
+        if (nextLookUp != null) {
+            nextLookUp.cancel(false); // planned for an earlier engine
+        }
         seeds.resolve(found);
         long seconds = view.peers() == 0 ? LOOK_UP_SECONDS_ALONE : LOOK_UP_SECONDS;
-        threads.seeds().schedule(() -> lookUp(found), seconds, TimeUnit.SECONDS);
+        nextLookUp = threads.seeds().schedule(() -> lookUp(found), seconds, TimeUnit.SECONDS);
     }
 
     /** Records the result of a TCP connection attempt, so {@link #explain} can report it. */

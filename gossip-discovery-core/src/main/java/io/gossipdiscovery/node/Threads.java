@@ -3,9 +3,12 @@ package io.gossipdiscovery.node;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
@@ -25,20 +28,58 @@ final class Threads {
     private static final int MAX_WAITING = 1024;
 
     private final int port;
-    private final ScheduledThreadPoolExecutor callbacks;
+    private final ExecutorService events;
+    private final ExecutorService questions;
+    private final ExecutorService watchers;
+    private final ExecutorService futures;
     private final ScheduledThreadPoolExecutor background;
     private final ScheduledThreadPoolExecutor seeds;
 
     Threads(int port) {
         this.port = port;
-        callbacks = executor("gossip-callbacks-" + port);
+        events = newCallbackThread("subscribers");
+        questions = newCallbackThread("questions");
+        watchers = newCallbackThread("watchers");
+        futures =
+                new ThreadPoolExecutor(
+                        0,
+                        Integer.MAX_VALUE,
+                        IDLE_SECONDS,
+                        TimeUnit.SECONDS,
+                        new SynchronousQueue<>(),
+                        task -> new NodeThread(this, task, "gossip-futures-" + port),
+                        (task, closed) -> task.run());
         background = executor("gossip-background-" + port);
         seeds = executor("gossip-seeds-" + port);
     }
 
-    /** Returns the single-threaded executor for application callbacks. */
-    Executor callbacks() {
-        return callbacks;
+    /** Returns a new executor with one thread. The caller must shut it down. */
+    ExecutorService newCallbackThread(String name) {
+        return executor("gossip-" + name + "-" + port);
+    }
+
+    /** Returns the thread for the subscribers of {@link Messaging#subscribe}. */
+    ExecutorService events() {
+        return events;
+    }
+
+    /** Returns the thread for the handlers of {@link Messaging#answer}. */
+    Executor questions() {
+        return questions;
+    }
+
+    /** Returns the thread for watchers of the catalog. */
+    Executor watchers() {
+        return watchers;
+    }
+
+    /**
+     * Returns the executor that completes the futures of the application. If code of the
+     * application blocks one of its threads, it starts another. After {@link #close}, it runs tasks
+     * on the calling thread.
+     */
+    Executor futures() {
+        return futures;
     }
 
     /** Returns the executor for short tasks that may block, such as writing a log line. */
@@ -77,19 +118,20 @@ final class Threads {
     /** Ends all threads. Waits a moment for running tasks, except for look-ups of seeds. */
     void close() {
         seeds.shutdownNow();
-        background.shutdown();
-        callbacks.shutdown();
+        futures.shutdown(); // not interrupted: the application may continue its own work there
+        List<ExecutorService> ending = List.of(background, events, questions, watchers);
+        ending.forEach(ExecutorService::shutdown);
         if (isCurrent()) {
             return;
         }
         try {
-            background.awaitTermination(CLOSE_MILLIS, TimeUnit.MILLISECONDS);
-            callbacks.awaitTermination(CLOSE_MILLIS, TimeUnit.MILLISECONDS);
+            for (ExecutorService executor : ending) {
+                executor.awaitTermination(CLOSE_MILLIS, TimeUnit.MILLISECONDS);
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        background.shutdownNow();
-        callbacks.shutdownNow();
+        ending.forEach(ExecutorService::shutdownNow);
     }
 
     private ScheduledThreadPoolExecutor executor(String name) {

@@ -1,14 +1,14 @@
 package io.gossipdiscovery.node;
 
+import io.gossipdiscovery.engine.Supervisor;
 import io.gossipdiscovery.model.Visibility;
-import io.gossipdiscovery.swim.Swim;
 import io.gossipdiscovery.swim.runtime.SwimListener;
-import io.gossipdiscovery.transport.ProtocolDriver;
 
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -19,13 +19,13 @@ final class Waits implements SwimListener {
 
     private final Map<Long, CompletableFuture<Visibility>> waiting = new ConcurrentHashMap<>();
     private final AtomicLong numbers = new AtomicLong();
-    private final Swim swim;
-    private final ProtocolDriver driver;
+    private final Supervisor supervisor;
+    private final Executor futures;
     private volatile boolean isClosed;
 
-    Waits(Swim swim, ProtocolDriver driver) {
-        this.swim = swim;
-        this.driver = driver;
+    Waits(Supervisor supervisor, Executor futures) {
+        this.supervisor = supervisor;
+        this.futures = futures;
     }
 
     CompletableFuture<Visibility> begin(double fraction, Duration timeout) {
@@ -36,8 +36,9 @@ final class Waits implements SwimListener {
         long number = numbers.incrementAndGet();
         CompletableFuture<Visibility> wait = new CompletableFuture<>();
         waiting.put(number, wait);
-        driver.command(now -> swim.awaitVisible(now, number, fraction, timeoutNanos));
-        if (isClosed) {
+        if (!supervisor.command(
+                        (swim, now) -> swim.awaitVisible(now, number, fraction, timeoutNanos))
+                || isClosed) {
             wait.cancel(false);
         }
         return wait.whenComplete((reached, e) -> waiting.remove(number));
@@ -47,13 +48,18 @@ final class Waits implements SwimListener {
     public void visibilityReached(long number, Visibility reached) {
         CompletableFuture<Visibility> wait = waiting.get(number);
         if (wait != null) {
-            wait.completeAsync(() -> reached); // callbacks must not run on the event loop
+            wait.completeAsync(() -> reached, futures); // callbacks must not run on the event loop
         }
     }
 
     /** Cancels all pending futures. Futures created later are cancelled immediately. */
     void close() {
         isClosed = true;
-        waiting.values().forEach(wait -> wait.cancel(false));
+        cancelAll();
+    }
+
+    /** Cancels all pending futures. */
+    void cancelAll() {
+        waiting.values().forEach(wait -> futures.execute(() -> wait.cancel(false)));
     }
 }

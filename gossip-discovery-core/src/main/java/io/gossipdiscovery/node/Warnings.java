@@ -5,7 +5,6 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.swim.message.Rejection;
-import io.gossipdiscovery.swim.runtime.ProbeReport;
 import io.gossipdiscovery.swim.runtime.SwimListener;
 
 import org.slf4j.Logger;
@@ -16,21 +15,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 /**
- * Detects and logs problems that an operator must fix: unreachable addresses and too much metadata.
- *
- * <p>If this node gets replies to its probes but is never probed itself, its advertised address is
- * probably wrong or blocked. Replies still arrive because they go to the probe's source address.
+ * Logs problems that an operator must know: unreachable addresses, lost events, too much metadata.
  */
 final class Warnings implements SwimListener {
-    /**
-     * If this node gets this many probe replies without ever being probed itself, it warns that its
-     * advertised address is unreachable.
-     */
-    private static final int MAX_REPLIES = 10;
-
     /**
      * How long the health report lists a local service as unreachable after another node reported
      * that it cannot connect to it. Does not affect load balancing.
@@ -41,6 +32,8 @@ final class Warnings implements SwimListener {
 
     private final NodeView view;
     private final Threads threads;
+    private final boolean hasSeeds;
+    private final AtomicBoolean hasWarnedAboutEvents = new AtomicBoolean();
 
     /**
      * For each service instance of this node, when another node last reported a failed connection
@@ -48,12 +41,11 @@ final class Warnings implements SwimListener {
      */
     private final Map<Instance.Key, Instant> reported = new ConcurrentHashMap<>();
 
-    private int replies;
-    private boolean isReached;
     private volatile boolean isUnreached;
     private boolean ignoresMetadata;
 
-    Warnings(NodeView view, Threads threads) {
+    Warnings(NodeView view, Threads threads, boolean hasSeeds) {
+        this.hasSeeds = hasSeeds;
         this.view = view;
         this.threads = threads;
     }
@@ -76,22 +68,16 @@ final class Warnings implements SwimListener {
     }
 
     @Override
-    public void probedBy(NodeId member) {
-        isReached = true;
-        if (isUnreached) {
-            isUnreached = false;
-            threads.log(() -> log.info("Other nodes can reach {} now", view.self().address()));
+    public void reachabilityChanged(boolean isReachable) {
+        if (isUnreached != isReachable) {
+            return;
         }
-    }
-
-    @Override
-    public void probeEnded(ProbeReport report) {
-        if (!isReached && report.isAnswered() && ++replies == MAX_REPLIES) {
-            isUnreached = true;
+        isUnreached = !isReachable;
+        if (isReachable) {
+            threads.log(() -> log.info("Other nodes can reach {} now", view.self().address()));
+        } else {
             threads.warn(
-                    "Other nodes cannot reach this node at {}. Set advertise.address and"
-                            + " advertise.port to where they can, and open the port for UDP and"
-                            + " TCP.",
+                    "Other nodes cannot reach this node at {}, and stop calling its instances. If this machine has got another IP address, restart the application. Otherwise set advertise.address and advertise.port to where they can reach it, and open the port for UDP and TCP.",
                     view.self().address());
         }
     }
@@ -119,6 +105,25 @@ final class Warnings implements SwimListener {
         }
     }
 
+    /** Warns that this node stops with events that may be lost. Thread-safe. */
+    @Override
+    public void eventsUnconfirmed(List<NodeId> members) {
+        boolean isMeantToBeAlone = !hasSeeds && view.members().size() == 1;
+        if (isMeantToBeAlone || hasWarnedAboutEvents.getAndSet(true)) {
+            return;
+        }
+        if (!members.isEmpty()) {
+            threads.warn(
+                    "This node leaves before {} members have confirmed its last events or cache evictions, among them {}. It tells them that they have missed events. To wait longer, raise shutdown.grace.",
+                    members.size(),
+                    members.get(0).address());
+        } else {
+            threads.warn(
+                    "This node stops before other nodes have confirmed its last events or cache evictions. If other nodes are running, they may never get them. It knows {} other nodes.",
+                    view.peers());
+        }
+    }
+
     @Override
     public void packetRejected(Address about, Rejection reason) {
         if (reason == Rejection.METADATA_LIMIT && !ignoresMetadata) {
@@ -129,6 +134,14 @@ final class Warnings implements SwimListener {
                             + " metadata. Further cases are only counted"
                             + " (rejected.metadata_limit)",
                     about);
+        }
+    }
+
+    static void logFailure(Throwable e) {
+        if (!(e instanceof OutOfMemoryError)) { // the supervisor logs that
+            log.error(
+                    "Skipped an event because its handler failed. Further failures are only counted",
+                    e);
         }
     }
 }

@@ -83,15 +83,20 @@ public final class Seeds implements SeedSource {
         return addresses();
     }
 
-    /** Resolves the sources in order. After each, passes all known addresses to {@code found}. */
+    /**
+     * Resolves the sources in order. Passes the addresses to {@code found} as they become known.
+     */
     public void resolve(Consumer<List<Address>> found) {
-        found.accept(addresses());
         for (Source source : sources) {
             if (!source.isLiteral()) {
+                List<Address> known = addresses();
+                if (!known.isEmpty()) {
+                    found.accept(known); // the look-up may take long
+                }
                 source.lookUp();
-                found.accept(addresses());
             }
         }
+        found.accept(addresses());
     }
 
     /**

@@ -81,6 +81,9 @@ final class PacketHandler {
             context.reject(from, Rejection.OWN_ADDRESS);
             return null;
         }
+        if (packet.message() instanceof Message.Ping) {
+            membership.localMember().reachability().pingReceived();
+        }
         if (packet.targetGeneration() == WireFormat.ANY_GENERATION) {
             if (packet.message() instanceof Message.Ping) {
                 sender.introduce(packet);

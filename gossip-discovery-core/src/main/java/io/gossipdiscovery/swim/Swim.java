@@ -28,6 +28,7 @@ import io.gossipdiscovery.swim.sync.Sync;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
@@ -59,6 +60,7 @@ public final class Swim {
     private final ApplicationMessages applicationMessages;
     private final PacketHandler packetHandler;
     private final PacketSender sender;
+    private final Departure departure;
 
     /**
      * Whether this node is joining again because a long process pause made its member list
@@ -97,6 +99,7 @@ public final class Swim {
         joiner = new Joiner(context, membership, sender);
         sync = new Sync(context, membership, sender, gossiper, joiner);
         applicationMessages = new ApplicationMessages(context, membership.members(), sender);
+        departure = new Departure(context, membership, sync, applicationMessages.publisher());
         packetHandler =
                 new PacketHandler(
                         context, membership, sender, failureDetector, sync, applicationMessages);
@@ -113,10 +116,33 @@ public final class Swim {
     }
 
     /**
-     * Handles a packet.
+     * Lets this node continue after one at the same address that has failed. Call it directly after
+     * {@link #start}.
      *
-     * @param bytes read from position to limit; not kept
+     * @param peers the members that the failed node knew
+     * @param hasLostEvents whether it had accepted events that may not have arrived
      */
+    public void takeOver(List<Address> peers, boolean hasLostEvents) {
+        peers.forEach(membership.members()::addFormerAddress);
+        if (hasLostEvents) {
+            applicationMessages.publisher().announceLoss();
+        }
+        rejoin();
+    }
+
+    /**
+     * Notices if the machine has slept, and treats the sleep as a pause. Call it before each input.
+     *
+     * @param wallClockMillis the current time, as from {@link System#currentTimeMillis}
+     */
+    public void compareClocks(long nowNanos, long wallClockMillis) {
+        long sleptMillis = context.timers().compareClocks(nowNanos, wallClockMillis);
+        if (sleptMillis > 0) {
+            paused(TimeUnit.MILLISECONDS.toNanos(sleptMillis));
+        }
+    }
+
+    /** * Handles a packet. * * @param bytes read from position to limit; not kept */
     public void receive(long nowNanos, TransportKind transport, Address from, ByteBuffer bytes) {
         setTime(nowNanos);
         if (isDrainingOldPackets) {
@@ -260,12 +286,19 @@ public final class Swim {
     /**
      * Starts leaving the cluster. Calls {@link SwimListener#leaveCompleted} once all copies of the
      * leave message are sent. The node stops probing and syncing, but still answers requests.
+     *
+     * @param waitNanos maximum time to wait first, until the members have confirmed this node's
+     *     events
      */
-    public void leave(long nowNanos) {
+    public void leave(long nowNanos, long waitNanos) {
         setTime(nowNanos);
-        membership.localMember().leave();
-        sync.propagation().stop();
+        departure.start(waitNanos);
         applyMemberChanges();
+    }
+
+    /** Memory of this node's events that members are still fetching, in bytes. */
+    public long eventBacklogBytes() {
+        return applicationMessages.publisher().backlogBytes(sync.isJoining());
     }
 
     /** This node's own id. */
@@ -301,11 +334,16 @@ public final class Swim {
     private void setTime(long nowNanos) {
         long pauseNanos = context.timers().advanceTo(nowNanos, PAUSE_THRESHOLD_NANOS);
         if (pauseNanos > 0) {
-            context.listeners().notify(l -> l.processPaused(pauseNanos));
-            failureDetector.wasPaused();
+            paused(pauseNanos);
         }
+    }
+
+    private void paused(long pauseNanos) {
+        context.listeners().notify(l -> l.processPaused(pauseNanos));
+        failureDetector.wasPaused();
         // Join again if others may soon forget members that died during the pause.
         if (pauseNanos >= context.config().sync().forgetAfterNanos() / 2) {
+            isDrainingOldPackets = true;
             rejoin();
         }
     }
@@ -316,10 +354,10 @@ public final class Swim {
      */
     private void rejoin() {
         isRejoining = true;
-        isDrainingOldPackets = true;
         rejoinNanos = context.now();
         context.listeners().notify(l -> l.rejoinChanged(true));
-        context.timers().set(rejoinTimer, MAX_REJOIN_NANOS, this::endRejoin);
+        boolean wasAlone = peers() == 0 && membership.members().formerAddresses().isEmpty();
+        context.timers().set(rejoinTimer, wasAlone ? 0 : MAX_REJOIN_NANOS, this::endRejoin);
         membership.forgetAll();
         applyMemberChanges();
 

@@ -77,7 +77,7 @@ abstract class LoopSocket<S extends SelectableChannel> implements NioIoHandle {
     /** Calls {@link #onFailure} after this time. Does nothing if a timeout is already running. */
     final void startTimeout(Duration time) {
         if (timeout == null) {
-            Runnable expire = () -> onFailure(new SocketTimeoutException());
+            Runnable expire = eventLoop.guarded(() -> onFailure(new SocketTimeoutException()));
             timeout = eventLoop.loop().schedule(expire, time.toNanos(), TimeUnit.NANOSECONDS);
         }
     }
@@ -147,13 +147,18 @@ abstract class LoopSocket<S extends SelectableChannel> implements NioIoHandle {
         if (registration != null) {
             registration.cancel();
         }
+        closeSocket();
+    }
+
+    /** Closes only the JDK socket. Any thread may call this after the event loop has ended. */
+    final void closeSocket() {
         if (socket != null) {
-            eventLoop.openSockets().remove(this);
             try {
                 socket.close();
             } catch (IOException e) {
                 log.debug("Cannot close a socket", e);
             }
+            eventLoop.openSockets().remove(this);
         }
     }
 }

@@ -30,12 +30,7 @@ public final class ProtocolDriver implements TransportListener {
     /** Callbacks from the driver to the node that owns it. Called on the event loop. */
     public interface Owner {
         /** Called after all input of one event loop iteration has been handled. */
-        void turnEnded();
-
-        /**
-         * Called when handling a packet, command or timer throws an exception. The node goes on.
-         */
-        void failed(Throwable e);
+        void turnEnded(Swim swim);
 
         /** A TCP connection that this node opened was accepted or refused. */
         void tcpEnded(Address to, boolean isAccepted);
@@ -66,16 +61,19 @@ public final class ProtocolDriver implements TransportListener {
     /** Minimum wake-up delay after an exception, so repeated failures cannot cause a busy loop. */
     private static final long FAILURE_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    private final EventLoopThread eventLoop;
     private final EventLoop loop;
     private final Transport transport;
     private final Swim swim;
     private final Listeners listeners;
     private final Owner owner;
 
+    private boolean isStarted;
     private boolean isTurnOpen;
     private boolean hasFailed;
     private boolean isStopped;
     private long deadlineNanos = Timers.NO_DEADLINE;
+    private volatile long dueNanos = System.nanoTime();
     private @Nullable Future<?> nextWakeUp;
     private int readingTurns;
     private int emptyTurns;
@@ -86,6 +84,7 @@ public final class ProtocolDriver implements TransportListener {
             Swim swim,
             Listeners listeners,
             Owner owner) {
+        this.eventLoop = eventLoop;
         loop = eventLoop.loop();
         this.transport = transport;
         this.swim = swim;
@@ -98,20 +97,34 @@ public final class ProtocolDriver implements TransportListener {
         command(
                 now -> {
                     swim.start(now);
+                    isStarted = true;
                     transport.open(this);
                 });
     }
 
     /**
-     * Runs a command on the event loop with the current {@link System#nanoTime}. Does nothing if
-     * the event loop has ended. Thread-safe.
+     * Runs a command on the event loop with the current {@link System#nanoTime}. Thread-safe.
+     *
+     * @return false if the command is ignored, because the event loop has failed or ended
      */
-    public void command(LongConsumer command) {
+    public boolean command(LongConsumer command) {
+        if (eventLoop.fatalError() != null) {
+            return false;
+        }
         try {
             loop.execute(() -> handle(command));
+            return true;
         } catch (RejectedExecutionException e) {
-            // the node is closed
+            return false;
         }
+    }
+
+    /**
+     * Returns when the timers of the protocol must run next, as a {@link System#nanoTime}. If this
+     * time stays in the past, the protocol makes no progress. Thread-safe.
+     */
+    public long dueNanos() {
+        return dueNanos;
     }
 
     /** Stops the protocol, which then ignores packets, commands and timers. Thread-safe. */
@@ -151,17 +164,25 @@ public final class ProtocolDriver implements TransportListener {
     }
 
     private void handle(LongConsumer input) {
-        if (isStopped) {
+        if (isStopped || eventLoop.fatalError() != null) {
             return;
         }
         try {
-            input.accept(System.nanoTime());
+            long now = System.nanoTime();
+            if (isStarted) {
+                swim.compareClocks(now, System.currentTimeMillis());
+            }
+            input.accept(now);
         } catch (Throwable e) { // the node must go on
             failed(e);
         }
-        if (!isTurnOpen) {
-            isTurnOpen = true;
-            loop.execute(this::endTurn);
+        try {
+            if (!isTurnOpen) {
+                loop.execute(eventLoop.guarded(this::endTurn));
+                isTurnOpen = true;
+            }
+        } catch (OutOfMemoryError e) {
+            failed(e);
         }
     }
 
@@ -171,9 +192,12 @@ public final class ProtocolDriver implements TransportListener {
      */
     private void endTurn() {
         isTurnOpen = false;
+        if (eventLoop.fatalError() != null) {
+            return;
+        }
         if (!isStopped) {
             try {
-                owner.turnEnded();
+                owner.turnEnded(swim);
             } catch (Throwable e) {
                 failed(e);
             }
@@ -186,7 +210,7 @@ public final class ProtocolDriver implements TransportListener {
 
     private void failed(Throwable e) {
         hasFailed = true;
-        owner.failed(e);
+        eventLoop.failed(e);
     }
 
     private void scheduleWakeUp() {
@@ -199,9 +223,11 @@ public final class ProtocolDriver implements TransportListener {
         }
         cancelWakeUp();
         deadlineNanos = next;
+        dueNanos = next;
         if (next != Timers.NO_DEADLINE) {
             long delay = Math.max(hasFailed ? FAILURE_DELAY_NANOS : 0, next - System.nanoTime());
-            nextWakeUp = loop.schedule(this::wakeUp, delay, TimeUnit.NANOSECONDS);
+            nextWakeUp =
+                    loop.schedule(eventLoop.guarded(this::wakeUp), delay, TimeUnit.NANOSECONDS);
         }
         hasFailed = false;
     }
@@ -223,7 +249,7 @@ public final class ProtocolDriver implements TransportListener {
             emptyTurns++;
             readingTurns++;
             // A 1 ns delay lets the event loop read the sockets first; a delay of 0 would not.
-            nextWakeUp = loop.schedule(this::wakeUp, 1, TimeUnit.NANOSECONDS);
+            nextWakeUp = loop.schedule(eventLoop.guarded(this::wakeUp), 1, TimeUnit.NANOSECONDS);
             return;
         }
         readingTurns = 0;

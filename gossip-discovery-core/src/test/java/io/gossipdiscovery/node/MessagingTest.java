@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.model.Limits;
 import io.gossipdiscovery.model.messaging.Answers;
-import io.gossipdiscovery.model.messaging.EventsLost;
 import io.gossipdiscovery.model.messaging.UserEvent;
 import io.gossipdiscovery.transport.Await;
 
@@ -23,6 +22,8 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 
 class MessagingTest {
@@ -86,20 +87,25 @@ class MessagingTest {
 
     @Test
     void aSlowSubscriberLearnsThatEventsAreLost() {
-        Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
-        MessageHandlers handlers = new MessageHandlers(tasks::add, (asker, answer) -> {});
+        CountDownLatch end = new CountDownLatch(1);
+        ExecutorService thread = Executors.newSingleThreadExecutor();
+        thread.execute(() -> awaitUninterruptibly(end));
+        EventQueue queue = new EventQueue(thread, closed -> {});
         Queue<String> received = new ConcurrentLinkedQueue<>();
-        handlers.subscribe(UserEvent.class, event -> received.add("event " + event.number()));
-        handlers.subscribe(
-                EventsLost.class, lost -> received.add("lost " + lost.from() + "-" + lost.to()));
+        queue.subscribe("test", event -> received.add("event " + event.number()));
+        queue.onEventsLost(lost -> received.add("lost " + lost.from() + "-" + lost.to()));
         GossipDiscovery publisher = nodes.at("127.0.0.1");
-        int fitting = (int) (MessageHandlers.MAX_WAITING_BYTES / Limits.PAYLOAD_BYTES);
+        int fitting = (int) (CallbackQueue.MAX_WAITING_BYTES / Limits.PAYLOAD_BYTES);
+
         for (long number = 1; number <= fitting + 2; number++) {
-            handlers.eventReceived(
+            queue.eventReceived(
                     new UserEvent(
                             publisher.self(), number, "test", new byte[Limits.PAYLOAD_BYTES]));
         }
-        tasks.forEach(Runnable::run);
+        end.countDown();
+        queue.shutDown();
+        Await.until("all were passed on", thread::isTerminated);
+
         assertThat(received)
                 .hasSize(fitting + 1)
                 .contains("event 1", "event " + fitting)
@@ -118,7 +124,7 @@ class MessagingTest {
                             }
                         })
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("publishes more than");
+                .hasMessageContaining("Publish fewer or smaller events");
     }
 
     @Test

@@ -13,12 +13,14 @@ import io.gossipdiscovery.config.ProbeConfig;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.Visibility;
+import io.gossipdiscovery.transport.Await;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 
@@ -115,5 +117,27 @@ class VisibilityTest {
         GossipDiscovery three = nodes.at("127.0.0.3", one);
         awaitAllKnown(one, two, three);
         return new GossipDiscovery[] {one, two, three};
+    }
+
+    @Test
+    void anInstanceThatIsNotUpDoesNotBecomeCallableAtShutdown() {
+        GossipDiscovery one = nodes.at("127.0.0.1");
+        for (InstanceStatus status :
+                List.of(
+                        InstanceStatus.UP,
+                        InstanceStatus.OUT_OF_SERVICE,
+                        InstanceStatus.DOWN,
+                        InstanceStatus.STARTING)) {
+            one.register(Nodes.instance("cart", status.name()).withStatus(status));
+        }
+
+        one.drain(Duration.ZERO).join();
+
+        Await.until(
+                "it drains",
+                () -> one.catalog().routable("cart").stream().anyMatch(CatalogEntry::isDraining));
+        assertThat(one.catalog().routable("cart"))
+                .extracting(it -> it.instance().id())
+                .containsExactly("UP");
     }
 }

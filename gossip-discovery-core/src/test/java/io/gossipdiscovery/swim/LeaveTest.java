@@ -29,7 +29,7 @@ class LeaveTest {
     @Test
     void leaveMessagesAreSentBeforeTheNodeStops() {
         TestNode node = TestNode.withMembers(A, B);
-        node.swim.leave(node.now);
+        node.swim.leave(node.now, 0);
         node.run(200);
         assertThat(node.leavesCompleted).isEqualTo(1);
         assertThat(node.sentRumors(Rumor.Left.class)).hasSizeGreaterThanOrEqualTo(2);
@@ -44,7 +44,7 @@ class LeaveTest {
     void theAgeOfALeaveMessageCountsFromTheLeave() {
         TestNode node = TestNode.withMembers(A, B);
         node.run(60_000);
-        node.swim.leave(node.now);
+        node.swim.leave(node.now, 0);
         node.sent.clear();
         node.receive(TestNode.nodeId(99, 1), new Message.Ping(1, 42, 0));
         assertThat(node.sentRumors(Rumor.Left.class)).isNotEmpty();
@@ -58,7 +58,7 @@ class LeaveTest {
         TestNode node = TestNode.withMembers(members);
         node.run(5_000); // sends all pending rumors
         node.sent.clear();
-        node.swim.leave(node.now);
+        node.swim.leave(node.now, 0);
         node.run(0);
         int maxPackets = LEAVE_PACKETS_PER_ROUND + 3; // 3 members have a lifeline to this node
         assertThat(node.sentRumors(Rumor.Left.class))
@@ -78,7 +78,7 @@ class LeaveTest {
     @Test
     void aNodeWithoutPeersStopsAtOnce() {
         TestNode node = new TestNode(GossipConfig.lan());
-        node.swim.leave(node.now);
+        node.swim.leave(node.now, 0);
         node.run(50);
         assertThat(node.leavesCompleted).isEqualTo(1);
     }

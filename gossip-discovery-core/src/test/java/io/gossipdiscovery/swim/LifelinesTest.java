@@ -153,7 +153,7 @@ class LifelinesTest {
     void aLeavingNodeInformsItsWatchersFirstAndClosesItsLifelines() {
         TestNode node = withLifelines(TEN);
         node.sent.clear();
-        node.swim.leave(node.now);
+        node.swim.leave(node.now, 0);
         assertThat(node.sent).hasSize(3);
         assertThat(node.sentRumors(Rumor.Left.class)).hasSize(3);
         assertThat(node.sent)

@@ -207,7 +207,7 @@ class PropagationTest {
     void leavingEndsAllWaits() {
         TestNode node = withService(A);
         awaitVisible(node, 1, 1.0);
-        node.swim.leave(node.now);
+        node.swim.leave(node.now, 0);
         assertThat(node.endedWaits).containsExactly(entry(1, 0, 1));
         awaitVisible(node, 2, 1.0);
         assertThat(node.endedWaits).containsKey(2L);

@@ -147,7 +147,7 @@ class SwimTest {
     @Test
     void aLeavingNodeSendsNoSyncRequests() {
         TestNode node = new TestNode(GossipConfig.lan());
-        node.swim.leave(node.now);
+        node.swim.leave(node.now, 0);
         node.swim.setSeeds(node.now, List.of(A.address()));
         node.receive(A, new Message.Ping(1, 42, 0));
         node.run(20_000);

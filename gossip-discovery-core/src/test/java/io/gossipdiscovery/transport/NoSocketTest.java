@@ -24,7 +24,7 @@ class NoSocketTest {
 
     @BeforeEach
     void open() throws IOException {
-        EventLoopThread poor = new EventLoopThread(NoSocketTest::none);
+        EventLoopThread poor = new EventLoopThread(NoSocketTest::none, new Counters());
         Duration patience = Duration.ofSeconds(20);
         end = new RecordingEnd(poor, "127.0.0.1", 0, new TcpLimits(patience, patience, 8, 8, 1, 8));
     }

@@ -41,7 +41,7 @@ class ProtocolDriverTest implements ProtocolDriver.Owner, SwimListener, Outbox {
 
     private final EventLoopThread eventLoop = EventLoopThread.open();
     private final AtomicInteger turns = new AtomicInteger();
-    private final List<Throwable> failures = new CopyOnWriteArrayList<>();
+
     private final List<String> events = new CopyOnWriteArrayList<>();
     private final InetAddress ip = Address.parse("127.0.0.1:1").inet();
     private Transport transport;
@@ -70,15 +70,15 @@ class ProtocolDriverTest implements ProtocolDriver.Owner, SwimListener, Outbox {
     void theProtocolIsWokenAtItsDeadlines() {
         int before = turns.get();
         Await.until("timers run", () -> turns.get() > before + 3);
-        assertThat(failures).isEmpty();
+        assertThat(eventLoop.firstFailure()).isNotDone();
     }
 
     @Test
     void anExceptionOfTheProtocolIsReportedAndTheLoopGoesOn() {
         observerThrows = true;
         driver.command(now -> swim.setInstances(now, List.of(CART)));
-        Await.until("reported", () -> failures.size() == 1);
-        assertThat(failures.get(0)).hasMessage("a listener");
+        Await.until("reported", () -> eventLoop.counters().snapshot().get("failures") == 1);
+        assertThat(eventLoop.firstFailure().join()).hasMessage("a listener");
         observerThrows = false;
         int before = turns.get();
         Await.until("timers still run", () -> turns.get() > before + 3);
@@ -88,7 +88,7 @@ class ProtocolDriverTest implements ProtocolDriver.Owner, SwimListener, Outbox {
     void anExceptionAtTheEndOfATurnIsReported() {
         CountDownLatch told = new CountDownLatch(1);
         driver.command(now -> turnEndThrows = true);
-        Await.until("reported", () -> !failures.isEmpty());
+        Await.until("reported", eventLoop.firstFailure()::isDone);
         turnEndThrows = false;
         driver.command(now -> told.countDown());
         Await.until("commands still run", () -> told.getCount() == 0);
@@ -204,7 +204,7 @@ class ProtocolDriverTest implements ProtocolDriver.Owner, SwimListener, Outbox {
     }
 
     @Override
-    public void turnEnded() {
+    public void turnEnded(Swim swim) {
         turns.incrementAndGet();
         if (turnEndThrows) {
             throw new IllegalStateException("the turn's end");
@@ -218,11 +218,6 @@ class ProtocolDriverTest implements ProtocolDriver.Owner, SwimListener, Outbox {
 
     @Override
     public void tcpEnded(Address to, boolean isAccepted) {}
-
-    @Override
-    public void failed(Throwable e) {
-        failures.add(e);
-    }
 
     @Override
     public void memberChanged(Member before, Member after) {

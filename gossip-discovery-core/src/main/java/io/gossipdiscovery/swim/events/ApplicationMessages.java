@@ -33,6 +33,10 @@ public final class ApplicationMessages {
         context.listeners().notify(l -> l.eventReceived(event));
     }
 
+    public Publisher publisher() {
+        return publisher;
+    }
+
     public Questions questions() {
         return questions;
     }
@@ -40,6 +44,7 @@ public final class ApplicationMessages {
     public void memberChanged(MemberChange change) {
         publisher.memberChanged(change);
         receiver.memberChanged(change);
+        questions.memberChanged(change);
     }
 
     /**

@@ -1,12 +1,14 @@
 package io.gossipdiscovery.swim.events;
 
 import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.messaging.EventsLost;
 import io.gossipdiscovery.model.messaging.UserEvent;
 import io.gossipdiscovery.swim.gossip.PacketSender;
 import io.gossipdiscovery.swim.membership.MemberChange;
 import io.gossipdiscovery.swim.membership.MemberList;
+import io.gossipdiscovery.swim.membership.MemberState;
 import io.gossipdiscovery.swim.message.Message;
 import io.gossipdiscovery.swim.message.Packet;
 import io.gossipdiscovery.swim.runtime.LruMap;
@@ -53,7 +55,8 @@ final class EventReceiver {
     void handleEvents(Packet packet, Message.Events events) {
         NodeId from = packet.sender();
         if (members.getLive(from) == null) {
-            return; // the sender's last event number may already have been announced
+            handleLateEvents(from, events);
+            return;
         }
         Feed feed = feeds.get(from);
         if (feed == null && events.start() > 0) {
@@ -63,7 +66,7 @@ final class EventReceiver {
         if (feed != null) {
             // Earlier events were published before this node started, so they are not lost.
             feed.next = Math.max(feed.next, events.start());
-            skipTo(events.oldest(), from, feed);
+            skipDropped(events, from, feed);
             long number = events.first();
             for (Message.EventItem item : events.items()) {
                 if (number == feed.next) {
@@ -77,9 +80,39 @@ final class EventReceiver {
         if (events.mustConfirm()) {
             long next = feed == null ? 0 : feed.next;
             // Round the uptime up, so that the publisher skips no event since this node started.
-            long ageMillis = ageMillis(0) + 1;
+            long ageMillis = uptimeMillis() + 1;
             sender.reply(packet, new Message.EventRequest(next, ageMillis));
         }
+    }
+
+    /**
+     * Handles events of a sender that is not live. They are not delivered, because its last event
+     * number may already have been announced. If it has left, its notice of loss still counts.
+     */
+    private void handleLateEvents(NodeId from, Message.Events events) {
+        MemberState member = members.get(from.address());
+        boolean hasLeft =
+                member != null && member.id().equals(from) && member.status() == MemberStatus.LEFT;
+        if (hasLeft
+                && events.start() > 0
+                && skipDropped(
+                        events,
+                        from,
+                        feeds.computeIfAbsent(from, any -> new Feed(events.start())))) {
+            scheduleReport(from);
+        }
+    }
+
+    /**
+     * Reports the events that the publisher no longer has as lost. Returns whether there are any.
+     */
+    private boolean skipDropped(Message.Events events, NodeId from, Feed feed) {
+        if (feed.next >= events.oldest()) {
+            return false;
+        }
+        feed.receivedNanos = context.timers().elapsedNanos();
+        skipTo(events.oldest(), from, feed);
+        return true;
     }
 
     private void receive(NodeId from, long number, Message.EventItem item) {
@@ -97,7 +130,7 @@ final class EventReceiver {
         }
         Feed feed = feeds.get(ended.publisher());
         if (feed == null) {
-            if (ended.ageMillis() > ageMillis(0)) {
+            if (ended.ageMillis() > uptimeMillis()) {
                 return; // the publisher's last event predates this node's start
             }
             feed = new Feed(1);
@@ -128,9 +161,13 @@ final class EventReceiver {
         }
         boolean hasEnded = !after.status().isLive() || !after.id().equals(before.id());
         if (hasEnded && feeds.containsKey(before.id())) {
-            long delayNanos = context.random().nextLong(MIN_DELAY_NANOS, MAX_DELAY_NANOS);
-            context.timers().schedule(delayNanos, () -> reportEnd(before.id()));
+            scheduleReport(before.id());
         }
+    }
+
+    private void scheduleReport(NodeId ended) {
+        long delayNanos = context.random().nextLong(MIN_DELAY_NANOS, MAX_DELAY_NANOS);
+        context.timers().schedule(delayNanos, () -> reportEnd(ended));
     }
 
     private void reportEnd(NodeId ended) {
@@ -144,9 +181,14 @@ final class EventReceiver {
     }
 
     /**
-     * Returns the milliseconds since a timestamp of {@code Timers.elapsedNanos}. For 0, the result
-     * is the uptime.
+     * Returns the age of this process, including the time in which its machine may have slept. An
+     * age that is too high only brings older events. One that is too low would hide a loss.
      */
+    private long uptimeMillis() {
+        return ageMillis(0) + context.timers().sleptMillis();
+    }
+
+    /** Returns the milliseconds since a timestamp of {@code Timers.elapsedNanos}. */
     private long ageMillis(long sinceNanos) {
         return TimeUnit.NANOSECONDS.toMillis(context.timers().elapsedNanos() - sinceNanos);
     }

@@ -6,6 +6,7 @@ import io.gossipdiscovery.swim.runtime.Timers;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 
 /** The latest events of this node, for members that missed them. Numbers start at 1. */
@@ -20,6 +21,9 @@ final class OwnEvents {
     private long latest;
     private long bytes;
 
+    /** Memory of all events that were ever added, including dropped ones. */
+    private long addedBytes;
+
     /**
      * When the most recently dropped event was published. Used to tell whether all events published
      * since a given time are still stored for resending.
@@ -31,9 +35,10 @@ final class OwnEvents {
      * sequence number. Drops the oldest events if the memory limit is exceeded.
      */
     long add(Message.EventItem item, long nowNanos) {
-        Entry entry = new Entry(item, EventCodec.maxBytes(item), nowNanos);
+        Entry entry = new Entry(item, EventCodec.maxBytes(item), nowNanos, addedBytes);
+        addedBytes += memory(item);
         entries.put(++latest, entry);
-        bytes += ENTRY_BYTES + entry.bytes;
+        bytes += memory(item);
         while (bytes > MAX_BYTES) {
             Entry dropped = entries.pollFirstEntry().getValue();
             bytes -= ENTRY_BYTES + dropped.bytes;
@@ -47,6 +52,17 @@ final class OwnEvents {
         entries.clear();
         bytes = 0;
         droppedNanos = nowNanos;
+    }
+
+    /** Returns the bytes that an event counts towards {@link #MAX_BYTES}. */
+    static int memory(Message.EventItem item) {
+        return ENTRY_BYTES + EventCodec.maxBytes(item);
+    }
+
+    /** Returns the memory of the stored events whose number is at least {@code first}, in bytes. */
+    long bytesFrom(long first) {
+        Map.Entry<Long, Entry> found = entries.ceilingEntry(first);
+        return found == null ? 0 : addedBytes - found.getValue().bytesBefore;
     }
 
     long latest() {
@@ -87,5 +103,6 @@ final class OwnEvents {
         return items;
     }
 
-    private record Entry(Message.EventItem item, int bytes, long publishedNanos) {}
+    private record Entry(
+            Message.EventItem item, int bytes, long publishedNanos, long bytesBefore) {}
 }

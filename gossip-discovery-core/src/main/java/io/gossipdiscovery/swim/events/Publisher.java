@@ -14,7 +14,7 @@ import io.gossipdiscovery.swim.runtime.SwimContext;
 import io.gossipdiscovery.swim.runtime.Timers.Timer;
 import io.gossipdiscovery.swim.runtime.TokenBucket;
 
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -23,7 +23,19 @@ import java.util.concurrent.TimeUnit;
  * Sends the events of this node to all live members. Polls each member and resends missing events
  * until the member has confirmed them all. If all members have all events, nothing is sent.
  */
-final class Publisher {
+public final class Publisher {
+    /**
+     * Maximum {@link #backlogBytes}. At the limit, the caller must refuse new events. It is less
+     * than the memory for events, so that no event is dropped while a member is still fetching it.
+     */
+    public static final int MAX_BACKLOG_BYTES = OwnEvents.MAX_BYTES * 3 / 4;
+
+    /**
+     * If a member confirms nothing in this many polls (about 5 s), it no longer counts for the
+     * backlog. So one frozen member cannot stop the events for all others.
+     */
+    private static final int MAX_POLLS_IN_BACKLOG = 6;
+
     /** Maximum number of packets sent in one burst, to avoid overflowing the socket buffer. */
     private static final int PACKETS_PER_ROUND = 64;
 
@@ -50,9 +62,15 @@ final class Publisher {
     private final MemberList members;
     private final PacketSender sender;
     private final OwnEvents events = new OwnEvents();
-    private final Map<NodeId, Receiver> receivers = new HashMap<>();
+    private final Map<NodeId, Receiver> receivers = new LinkedHashMap<>();
     private final TokenBucket byteLimit;
     private final Timer round = new Timer();
+
+    /** Number of the last event that the application has published, or 0. */
+    private long lastPublished;
+
+    /** Highest event number that any member has confirmed. */
+    private long lastConfirmed;
 
     Publisher(SwimContext context, MemberList members, PacketSender sender) {
         this.context = context;
@@ -69,8 +87,70 @@ final class Publisher {
             resetReceivers();
         }
         long number = events.add(item, context.timers().elapsedNanos());
+        if (item instanceof Message.Published) {
+            lastPublished = number;
+        }
         startRoundWithin(0);
         return number;
+    }
+
+    /** Makes all members report a loss of events, as if this node had dropped one. */
+    public void announceLoss() {
+        publish(new Message.Published("lost", new byte[0]));
+        events.dropAll(context.timers().elapsedNanos());
+    }
+
+    /** Returns the bytes that an event adds to the backlog. Thread-safe. */
+    public static int backlogBytesOf(String name, byte[] payload) {
+        return OwnEvents.memory(new Message.Published(name, payload));
+    }
+
+    /**
+     * Returns the memory of the events that members are still fetching, in bytes.
+     *
+     * @param isJoining whether further members are expected, which will need all events
+     */
+    public long backlogBytes(boolean isJoining) {
+        long first = isJoining ? 0 : events.latest() + 1;
+        for (Receiver receiver : receivers.values()) {
+            if (receiver.polls < MAX_POLLS_IN_BACKLOG) {
+                first = Math.min(first, receiver.next);
+            }
+        }
+        return events.bytesFrom(first);
+    }
+
+    /** Returns whether the application has ever published an event. */
+    public boolean hasPublished() {
+        return lastPublished > 0;
+    }
+
+    /** Returns the live members that have not confirmed all events of the application. */
+    public List<NodeId> unconfirmedMembers() {
+        return receivers.entrySet().stream()
+                .filter(it -> it.getValue().next <= lastPublished && hasPublished())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /**
+     * Gives up the events that are not confirmed, because this node leaves now. Tells the members
+     * that lack them, and the listeners.
+     */
+    public void giveUp() {
+        List<NodeId> behind = unconfirmedMembers();
+        boolean hasReachedNobody = receivers.isEmpty() && lastConfirmed < lastPublished;
+        if (behind.isEmpty() && !hasReachedNobody) {
+            return;
+        }
+        events.dropAll(context.timers().elapsedNanos());
+        long latest = events.latest();
+        Message notice = new Message.Events(1, latest + 1, latest, latest + 1, false, List.of());
+        for (NodeId member : behind) {
+            sender.sendAlone(TransportKind.UDP, member, notice);
+            sender.sendAlone(TransportKind.TCP, member, notice);
+        }
+        context.listeners().notify(l -> l.eventsUnconfirmed(behind));
     }
 
     void memberChanged(MemberChange change) {
@@ -116,6 +196,7 @@ final class Publisher {
                             : events.firstSince(receiver.addedNanos - ageNanos);
         }
         long next = Math.max(request.next(), receiver.start);
+        lastConfirmed = Math.max(lastConfirmed, request.next() - 1);
         if (next > receiver.next) {
             receiver.next = next;
             receiver.polls = 0;

@@ -2,16 +2,14 @@ package io.gossipdiscovery.swim.events;
 
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.swim.gossip.PacketSender;
+import io.gossipdiscovery.swim.membership.MemberChange;
 import io.gossipdiscovery.swim.membership.MemberList;
 import io.gossipdiscovery.swim.message.EventCodec;
 import io.gossipdiscovery.swim.message.Message;
 import io.gossipdiscovery.swim.message.Packet;
 import io.gossipdiscovery.swim.message.TransportKind;
-import io.gossipdiscovery.swim.runtime.LruMap;
 import io.gossipdiscovery.swim.runtime.SwimContext;
 import io.gossipdiscovery.swim.runtime.Timers.Timer;
-
-import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -41,17 +39,11 @@ public final class Questions {
 
     private static final int MAX_BACKOFF = 4;
 
-    /**
-     * A node resends a question (an application request) until it is answered, so duplicates can
-     * arrive. This node remembers up to this many received questions to avoid handling one twice.
-     */
-    static final int MAX_RECEIVED = 256;
-
     private final SwimContext context;
     private final MemberList members;
     private final PacketSender sender;
     private final Map<Long, Asked> asked = new LinkedHashMap<>();
-    private final Map<Received, Message.@Nullable Answer> received = new LruMap<>(MAX_RECEIVED);
+    private final ReceivedQuestions received = new ReceivedQuestions();
 
     Questions(SwimContext context, MemberList members, PacketSender sender) {
         this.context = context;
@@ -103,6 +95,16 @@ public final class Questions {
         context.listeners().notify(listener -> listener.questionEnded(sequence, missing));
     }
 
+    /**
+     * Ends all open questions if this node leaves, or takes a new id under which they would run
+     * again.
+     */
+    void memberChanged(MemberChange change) {
+        if (change.member() == members.self() && change.isArrivalOrDeparture()) {
+            List.copyOf(asked.values()).forEach(this::end);
+        }
+    }
+
     void handleAnswer(NodeId from, Message.Answer answer) {
         Asked asking = asked.get(answer.sequence());
         if (asking != null && asking.missing.remove(from)) {
@@ -118,12 +120,10 @@ public final class Questions {
         if (members.getLive(packet.sender()) == null) {
             return;
         }
-        Received key = new Received(packet.sender(), question.sequence());
-        Message.Answer answer = received.get(key);
+        Message.Answer answer = received.answer(packet.sender(), question.sequence());
         if (answer != null) {
             send(packet.transport() == TransportKind.TCP, packet.sender(), answer);
-        } else if (!received.containsKey(key)) {
-            received.put(key, null); // null until the application answers
+        } else if (received.add(packet.sender(), question.sequence())) {
             context.listeners()
                     .notify(listener -> listener.questionReceived(packet.sender(), question));
         }
@@ -135,7 +135,7 @@ public final class Questions {
             handleAnswer(asker, answer);
             return;
         }
-        received.replace(new Received(asker, answer.sequence()), answer);
+        received.answered(asker, answer);
         if (members.getLive(asker) != null) {
             send(false, asker, answer);
         }
@@ -165,10 +165,4 @@ public final class Questions {
             this.endNanos = endNanos;
         }
     }
-
-    /**
-     * Identifies a request (question) from another node's application, so that a resent request is
-     * not handled twice.
-     */
-    private record Received(NodeId asker, long sequence) {}
 }

@@ -91,7 +91,8 @@ public final class Gossiper {
         sender.queue().add(news);
         if (config.mode() != DisseminationMode.PULL) {
             startRoundWithin(config.eagerDelayNanos());
-            boolean isWithinLimit = news instanceof Rumor.StatusRumor || sender.waitNanos() == 0;
+            // Only metadata itself is large enough to wait for the limit. Its version is not.
+            boolean isWithinLimit = !(news instanceof Rumor.Metadata) || sender.waitNanos() == 0;
             if (hasJoined && isWithinLimit && (isSelf || isProof(news))) {
                 announce(news);
             } else if (news instanceof Rumor.Suspect && isReportedHere(news)) {

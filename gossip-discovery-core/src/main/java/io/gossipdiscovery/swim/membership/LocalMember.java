@@ -45,6 +45,7 @@ public final class LocalMember {
     private final MemberList members;
     private final MemberState self;
     private final TokenBucket changeLimit;
+    private final Reachability reachability;
     private long generationChangedNanos = Timers.NEVER;
 
     /** Service instances whose publication the rate limit is delaying, or null if none. */
@@ -56,6 +57,7 @@ public final class LocalMember {
         this.context = context;
         this.members = members;
         this.self = members.self();
+        this.reachability = new Reachability(context);
         this.changeLimit =
                 new TokenBucket(
                         context.timers(), CHANGES_PER_SECOND, CHANGE_BURST, URGENT_CHANGE_BURST);
@@ -67,6 +69,10 @@ public final class LocalMember {
         self.setMetadata(metadata, MetadataCodec.encode(metadata));
         members.add(self, self.statusRumor(context.now()), true);
         gossipMetadata();
+    }
+
+    public Reachability reachability() {
+        return reachability;
     }
 
     public boolean isLeaving() {
@@ -124,12 +130,13 @@ public final class LocalMember {
         }
     }
 
-    /** Refutes a rumor that this node is SUSPECT, DEAD or LEFT. */
+    /** Refutes a rumor that this node is SUSPECT, DEAD or LEFT, unless nobody can reach it. */
     public void merge(Rumor.StatusRumor rumor) {
         if (rumor.about().generation() > self.id.generation()) {
             takeGenerationAbove(rumor.about().generation());
         } else if (!isLeaving()
-                && rumor.compareTo(self.id.generation(), self.incarnation, self.status) > 0) {
+                && rumor.compareTo(self.id.generation(), self.incarnation, self.status) > 0
+                && reachability.mayRefute()) {
             refute(rumor);
         }
     }

@@ -18,7 +18,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
@@ -36,12 +35,15 @@ public final class MemberList {
      */
     static final int MAX_FORMER_ADDRESSES = 1_024;
 
+    private final SwimContext context;
     private final RandomGenerator random;
     private final Growth growth;
     private final Map<Address, MemberState> byAddress = new LinkedHashMap<>();
     private final List<MemberState> live = new ArrayList<>(); // without this node
-    private final Set<Address> formerAddresses =
-            Collections.newSetFromMap(new LruMap<>(MAX_FORMER_ADDRESSES));
+
+    /** The time at which each of the {@link #formerAddresses()} expires. */
+    private final Map<Address, Long> formerAddresses = new LruMap<>(MAX_FORMER_ADDRESSES);
+
     private final Queue<MemberChange> changes = new ArrayDeque<>();
     private final MemberState self;
     private long viewHash;
@@ -54,6 +56,7 @@ public final class MemberList {
 
     /** Creates an empty list. {@link LocalMember#start} adds this node. */
     public MemberList(SwimContext context, NodeId self) {
+        this.context = context;
         this.random = context.random();
         this.growth = new Growth(context.timers());
         this.self = new MemberState(self, MemberStatus.ALIVE, 1);
@@ -115,10 +118,17 @@ public final class MemberList {
     /**
      * Returns the addresses of members that were removed from this list without having left
      * gracefully. They may still be running behind a network partition, so this node tries them
-     * when it searches for lost peers.
+     * when it searches for lost peers. An address expires after {@code sync.forget-after}, because
+     * another cluster may get it.
      */
-    public Collection<Address> formerAddresses() {
-        return Collections.unmodifiableCollection(formerAddresses);
+    public List<Address> formerAddresses() {
+        formerAddresses.values().removeIf(endNanos -> endNanos <= context.now());
+        return new ArrayList<>(formerAddresses.keySet());
+    }
+
+    /** Adds an address to the {@link #formerAddresses()}. */
+    public void addFormerAddress(Address address) {
+        formerAddresses.put(address, context.now() + context.config().sync().forgetAfterNanos());
     }
 
     /** Returns up to {@code count} distinct live members that match, chosen at random. */
@@ -183,7 +193,7 @@ public final class MemberList {
         removeLive(member);
         snapshots.clear();
         if (member.status() != MemberStatus.LEFT) {
-            formerAddresses.add(member.address());
+            addFormerAddress(member.address());
         }
         changes.add(new MemberChange(member, member.snapshot(), null, null, false));
     }

@@ -60,8 +60,11 @@ public interface SwimListener {
     /** This node gets no replies at all and considers itself cut off, or no longer does. */
     default void isolationChanged(boolean isIsolated) {}
 
+    /** Other nodes cannot reach the advertised address of this node, or can again. */
+    default void reachabilityChanged(boolean isReachable) {}
+
     /**
-     * This node started or finished rejoining the cluster after a long process pause. Its member
+     * * This node started or finished rejoining the cluster after a long process pause. Its member
      * list is incomplete meanwhile, so applications should keep using the instances they know.
      */
     default void rejoinChanged(boolean isRejoining) {}
@@ -112,7 +115,14 @@ public interface SwimListener {
     default void eventsLost(EventsLost lost) {}
 
     /**
-     * A node has sent a request (question) that the local application should answer. Reply with
+     * This node leaves, although its last events are not confirmed.
+     *
+     * @param members the live members that lack them; empty if this node has no peers
+     */
+    default void eventsUnconfirmed(List<NodeId> members) {}
+
+    /**
+     * * A node has sent a request (question) that the local application should answer. Reply with
      * {@code Swim.answer}.
      */
     default void questionReceived(NodeId asker, Message.Question question) {}

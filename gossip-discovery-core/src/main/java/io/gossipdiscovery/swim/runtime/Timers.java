@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The protocol's clock and scheduler. Time starts at 0 and advances only through {@link
@@ -21,6 +22,11 @@ public final class Timers {
     /** A timer that fires 1 ms late makes the machine count as overloaded for this many ms. */
     private static final int BUSY_FACTOR = 10;
 
+    /**
+     * If the wall clock gains more than this on the monotonic clock at once, the machine has slept.
+     */
+    private static final long MIN_SLEEP_MILLIS = 1_000;
+
     private final TreeMap<Timer, Runnable> timers = new TreeMap<>();
     private long sequence;
     private long nowNanos;
@@ -32,6 +38,11 @@ public final class Timers {
     private long offsetNanos;
 
     private long startedNanos;
+
+    /** The wall clock minus the monotonic clock at the last comparison, or {@link #NEVER}. */
+    private long clockDifferenceMillis = NEVER;
+
+    private long sleptMillis;
 
     /**
      * Starts {@link #now} at 0. The argument is the current time, as from {@link System#nanoTime}.
@@ -73,8 +84,29 @@ public final class Timers {
     }
 
     /**
-     * Returns the remaining time for which this machine counts as overloaded because a timer fired
-     * late. The protocol lets this time pass before it gossips or gives up on a probe.
+     * Finds out whether the machine has slept. The monotonic clock stops then, and the wall clock
+     * goes on. A wall clock that was set forward looks the same.
+     *
+     * @return the length of the sleep since the last call in milliseconds, or 0 if there was none
+     */
+    public long compareClocks(long clockNanos, long wallClockMillis) {
+        long difference =
+                wallClockMillis - TimeUnit.NANOSECONDS.toMillis(clockNanos - startedNanos);
+        long gained = clockDifferenceMillis == NEVER ? 0 : difference - clockDifferenceMillis;
+        clockDifferenceMillis = difference;
+        long slept = gained > MIN_SLEEP_MILLIS ? gained : 0;
+        sleptMillis += slept;
+        return slept;
+    }
+
+    /** Returns the sum of all sleeps. {@link #elapsedNanos} does not include them. */
+    public long sleptMillis() {
+        return sleptMillis;
+    }
+
+    /**
+     * * Returns the remaining time for which this machine counts as overloaded because a timer
+     * fired late. The protocol lets this time pass before it gossips or gives up on a probe.
      */
     public long busyNanos() {
         return Math.max(0, busyUntilNanos - nowNanos);

@@ -46,6 +46,7 @@ public final class Joiner {
     private final MemberList members;
     private final PacketSender sender;
     private List<Address> seeds = List.of();
+    private boolean areSeedsKnown;
     private final Timer round = new Timer();
     private int rounds;
 
@@ -65,6 +66,7 @@ public final class Joiner {
 
     /** Replaces the seeds. If they have changed, starts a join attempt immediately. */
     public void setSeeds(List<Address> addresses) {
+        areSeedsKnown = true;
         List<Address> others = new ArrayList<>(new LinkedHashSet<>(addresses));
         others.remove(members.self().address());
         if (!others.equals(seeds)) {
@@ -83,6 +85,11 @@ public final class Joiner {
             rounds = Math.max(rounds, INITIAL_ROUNDS); // skips the rounds with many pings
             startRoundIn(context.random().nextLong(pauseNanos()));
         }
+    }
+
+    /** Returns whether this node has seeds, or is still waiting for their look-up. */
+    boolean mayHaveSeeds() {
+        return !areSeedsKnown || !seeds.isEmpty();
     }
 
     /** Returns the first seed in the seed list that is a live member. */
@@ -147,7 +154,7 @@ public final class Joiner {
                 dead.add(member.address());
             }
         }
-        return dead.isEmpty() ? new ArrayList<>(members.formerAddresses()) : dead;
+        return dead.isEmpty() ? members.formerAddresses() : dead;
     }
 
     private boolean isLive(Address address) {

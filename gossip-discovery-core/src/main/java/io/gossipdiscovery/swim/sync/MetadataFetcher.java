@@ -36,10 +36,12 @@ final class MetadataFetcher {
     private final PacketSender sender;
 
     /**
-     * When this node last requested each member's metadata, keyed by the member's address, oldest
-     * first. Prevents repeating a request within one sync interval.
+     * The last request for each member's metadata, by the member's address, oldest first. Prevents
+     * asking for the same version twice within one sync interval.
      */
-    private final Map<Address, Long> requestedNanos = new LinkedHashMap<>();
+    private final Map<Address, Request> requests = new LinkedHashMap<>();
+
+    private record Request(Rumor.MetadataVersion wanted, long sentNanos) {}
 
     MetadataFetcher(SwimContext context, Membership membership, PacketSender sender) {
         this.context = context;
@@ -54,10 +56,10 @@ final class MetadataFetcher {
      * @param isUdpOnly if true, asks only for as many members as fit into a UDP request
      */
     void fetch(Packet packet, boolean isUdpOnly) {
-        List<NodeId> missing = new ArrayList<>();
+        List<Rumor.MetadataVersion> missing = new ArrayList<>();
         for (Rumor rumor : packet.rumors()) {
             if (rumor instanceof Rumor.MetadataVersion announced && isMissing(announced)) {
-                missing.add(announced.about());
+                missing.add(announced);
             }
         }
         if (missing.isEmpty()) {
@@ -65,10 +67,11 @@ final class MetadataFetcher {
         }
         int maxByUdp = Math.min(MAX_OWNERS_BY_UDP, sender.udpRoom() / WireFormat.MAX_NODE_BYTES);
         int max = isUdpOnly ? maxByUdp : MAX_OWNERS_BY_TCP;
-        List<NodeId> owners = missing.subList(0, Math.min(max, missing.size()));
-        for (NodeId owner : owners) {
-            requestedNanos.remove(owner.address());
-            requestedNanos.put(owner.address(), context.now());
+        List<NodeId> owners = new ArrayList<>();
+        for (Rumor.MetadataVersion wanted : missing.subList(0, Math.min(max, missing.size()))) {
+            owners.add(wanted.about());
+            requests.remove(wanted.about().address());
+            requests.put(wanted.about().address(), new Request(wanted, context.now()));
         }
         TransportKind transport = owners.size() <= maxByUdp ? TransportKind.UDP : TransportKind.TCP;
         sender.send(transport, packet.sender(), new Message.MetadataRequest(owners));
@@ -83,16 +86,19 @@ final class MetadataFetcher {
         MemberState member = membership.findOrAdd(announced.about());
         return member != null
                 && announced.version() > member.metadataVersion()
-                && !wasRequested(owner);
+                && !wasRequested(announced);
     }
 
-    /** Whether the metadata was requested within the last sync interval. */
-    private boolean wasRequested(Address owner) {
+    /** Whether this version, or a later one, was requested within the last sync interval. */
+    private boolean wasRequested(Rumor.MetadataVersion announced) {
         long intervalNanos = context.config().sync().intervalNanos();
-        var oldest = requestedNanos.values().iterator();
-        while (oldest.hasNext() && context.now() - oldest.next() >= intervalNanos) {
+        var oldest = requests.values().iterator();
+        while (oldest.hasNext() && context.now() - oldest.next().sentNanos >= intervalNanos) {
             oldest.remove();
         }
-        return requestedNanos.containsKey(owner);
+        Request last = requests.get(announced.about().address());
+        return last != null
+                && last.wanted.about().equals(announced.about())
+                && last.wanted.version() >= announced.version();
     }
 }

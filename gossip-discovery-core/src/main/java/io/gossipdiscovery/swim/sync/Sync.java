@@ -37,12 +37,16 @@ public final class Sync {
      */
     private static final int MAX_INTERVALS_WITHOUT_MATCH = 2;
 
+    /** A node that has not joined this long after its start no longer expects to join soon. */
+    private static final long MAX_JOIN_NANOS = 5_000_000_000L;
+
     private final SwimContext context;
     private final SyncConfig config;
     private final Membership membership;
     private final MemberList members;
     private final PacketSender sender;
     private final Gossiper gossiper;
+    private final Joiner joiner;
     private final SyncResponder responder;
     private final CatchUp catchUp;
     private final MetadataFetcher metadataFetcher;
@@ -70,6 +74,7 @@ public final class Sync {
         this.members = membership.members();
         this.sender = sender;
         this.gossiper = gossiper;
+        this.joiner = joiner;
         this.catchUp = new CatchUp(context, members, sender, joiner);
         this.responder = new SyncResponder(context, members, sender);
         this.metadataFetcher = new MetadataFetcher(context, membership, sender);
@@ -85,8 +90,15 @@ public final class Sync {
         return lastEqualViewNanos;
     }
 
+    /** Returns whether this node has just started, and expects to learn of further members. */
+    public boolean isJoining() {
+        return lastEqualViewNanos == 0
+                && context.now() < MAX_JOIN_NANOS
+                && (joiner.mayHaveSeeds() || !members.live().isEmpty());
+    }
+
     /**
-     * Returns whether this node is still polling a seed for members that it may have missed. It
+     * * Returns whether this node is still polling a seed for members that it may have missed. It
      * does so for a while after it joins, and when many other nodes join at once.
      */
     public boolean isCatchingUp() {

@@ -129,7 +129,7 @@ final class CheckedNode implements Outbox, SwimListener {
 
     void leave(long now) {
         isLeaving = true;
-        swim.leave(now);
+        swim.leave(now, 0);
     }
 
     void lifelineBroken(long now, Address to) {

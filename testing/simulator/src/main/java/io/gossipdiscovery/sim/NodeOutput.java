@@ -8,6 +8,8 @@ import io.gossipdiscovery.model.Visibility;
 import io.gossipdiscovery.model.messaging.EventsLost;
 import io.gossipdiscovery.model.messaging.UserEvent;
 import io.gossipdiscovery.sim.history.ProcessEvents;
+import io.gossipdiscovery.sim.history.ProcessQuestions;
+import io.gossipdiscovery.swim.message.Message;
 import io.gossipdiscovery.swim.message.Rejection;
 import io.gossipdiscovery.swim.message.Rumor;
 import io.gossipdiscovery.swim.message.TransportKind;
@@ -19,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.nio.ByteBuffer;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 /** Takes the packets and events of one process, checks them, and passes them on. */
@@ -27,6 +30,7 @@ final class NodeOutput implements Outbox, SwimListener {
     private final SimNode node;
     private final VisibilityWaits waits;
     private final ProcessEvents events;
+    private final ProcessQuestions questions = new ProcessQuestions();
     private final Set<Reason> reasons = new HashSet<>();
     private final Set<NodeId> failedProbes = new HashSet<>();
     private long rejections;
@@ -46,6 +50,10 @@ final class NodeOutput implements Outbox, SwimListener {
 
     ProcessEvents events() {
         return events;
+    }
+
+    ProcessQuestions questions() {
+        return questions;
     }
 
     long rejections() {
@@ -90,6 +98,11 @@ final class NodeOutput implements Outbox, SwimListener {
             world.invariants().checkReason(node, before, after, reasons);
         }
         world.memberChanged(node, before, after);
+        if (after != null && after.status() == MemberStatus.LEFT && after.id().equals(node.id())) {
+            node.members().stream()
+                    .filter(member -> member.status().isLive())
+                    .forEach(member -> world.events().leavesWhileListing(events, member.id()));
+        }
     }
 
     @Override
@@ -159,6 +172,31 @@ final class NodeOutput implements Outbox, SwimListener {
     public void eventsLost(EventsLost lost) {
         note("events lost", lost);
         world.events().lost(events, lost, world.nowNanos());
+    }
+
+    @Override
+    public void questionReceived(NodeId asker, Message.Question question) {
+        long readyNanos = questions.receives(asker, question.sequence(), world.nowNanos());
+        Message.Answer answer = new Message.Answer(question.sequence(), question.payload());
+        world.loop()
+                .at(
+                        readyNanos,
+                        () -> {
+                            if (node.isRunning() && node.output() == this) {
+                                node.command("answer", (it, now) -> it.answer(now, asker, answer));
+                            }
+                        });
+    }
+
+    @Override
+    public void questionEnded(long sequence, List<NodeId> missing) {
+        questions.ended(missing.size());
+    }
+
+    @Override
+    public void eventsUnconfirmed(List<NodeId> members) {
+        note("events unconfirmed", members);
+        world.events().unconfirmed(events, members);
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.swim.message.Message;
 import io.gossipdiscovery.swim.message.TransportKind;
 import io.gossipdiscovery.swim.runtime.Outbox;
 import io.gossipdiscovery.swim.runtime.SwimListener;
@@ -65,6 +66,15 @@ public interface Protocol {
 
     /** Publishes an event to all members. A protocol may ignore this. */
     default void publish(long nowNanos, String name, byte[] payload) {}
+
+    /** Asks all live members a question. A protocol may ignore this. */
+    default void ask(long nowNanos, Message.Question question, long timeoutNanos) {}
+
+    /** Answers a question that {@link SwimListener#questionReceived} has passed on. */
+    default void answer(long nowNanos, NodeId asker, Message.Answer answer) {}
+
+    /** Tells the time of the wall clock. Called at the start, and after it has jumped. */
+    default void compareClocks(long nowNanos, long wallClockMillis) {}
 
     /** Runs everything that is due. */
     void advance(long nowNanos);

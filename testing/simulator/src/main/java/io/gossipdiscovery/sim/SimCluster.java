@@ -3,6 +3,7 @@ package io.gossipdiscovery.sim;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.sim.network.SimNetwork;
 import io.gossipdiscovery.sim.runtime.SimFailure;
+import io.gossipdiscovery.swim.message.Message;
 
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.ObjLongConsumer;
 import java.util.stream.IntStream;
 
 /**
@@ -107,12 +109,12 @@ public final class SimCluster {
 
     /** Ends a process like {@code kill -9}. Its machine refuses connections from now on. */
     public void kill(int node) {
-        command(() -> world.node(node).kill());
+        command(() -> world.node(node).end(false));
     }
 
     /** Ends a process together with its machine. Nothing answers any more. */
     public void crash(int node) {
-        command(() -> world.node(node).crash());
+        command(() -> world.node(node).end(true));
     }
 
     /** Crashes a node and starts a new process at once. */
@@ -126,6 +128,19 @@ public final class SimCluster {
         command(() -> world.node(node).pause());
     }
 
+    /** Suspends a machine, like a closed laptop: nothing answers, and its monotonic clock stops. */
+    public void sleep(int node) {
+        command(() -> world.node(node).sleep());
+    }
+
+    /** Sets the wall clock of a running node forward, or back if the duration is negative. */
+    public void moveWallClock(int node, Duration by) {
+        SimClocks clocks = node(node).clocks();
+        clocks.moveWallClock(by.toNanos());
+        command(node, "set its clock", (it, now) -> it.compareClocks(now, clocks.wallMillis()));
+    }
+
+    /** Ends a pause or a sleep. */
     public void resume(int node) {
         command(() -> world.node(node).resume());
     }
@@ -137,12 +152,13 @@ public final class SimCluster {
 
     /** Replaces the instances that a node serves. */
     public void setInstances(int node, List<Instance> instances) {
-        command(() -> world.node(node).setInstances(instances));
+        world.trace().note(node, "instances", instances.size());
+        command(node, "change its instances", (it, now) -> it.setInstances(now, instances));
     }
 
     /** Lets a node check another one now. */
     public void checkNow(int node, int member) {
-        command(() -> world.node(node).checkNow(world.node(member).address()));
+        command(node, "check a member", (it, now) -> it.checkNow(now, node(member).address()));
     }
 
     /**
@@ -151,14 +167,23 @@ public final class SimCluster {
      * @return the id for {@link SimNode#visibility}
      */
     public long awaitVisible(int node, double fraction, Duration timeout) {
-        long[] waitId = new long[1];
-        command(() -> waitId[0] = world.node(node).awaitVisible(fraction, timeout.toNanos()));
-        return waitId[0];
+        long waitId = node(node).output().waits().start();
+        command(
+                node,
+                "wait",
+                (it, now) -> it.awaitVisible(now, waitId, fraction, timeout.toNanos()));
+        return waitId;
     }
 
     /** Lets a node publish an event. */
     public void publish(int node, String name, byte[] payload) {
-        command(() -> world.node(node).publish(name, payload));
+        command(node, "publish", (it, now) -> it.publish(now, name, payload));
+    }
+
+    /** Lets a node ask all live members. The simulation fails if an application is asked twice. */
+    public void ask(int node, byte[] payload, Duration timeout) {
+        var question = new Message.Question(node(node).questions().asks(), "test", payload);
+        command(node, "ask", (it, now) -> it.ask(now, question, timeout.toNanos()));
     }
 
     /** Returns a line for each event that a live node has missed without being told. */
@@ -261,6 +286,10 @@ public final class SimCluster {
                     .forEach(line -> text.append("\n  ").append(line));
         }
         return text.toString();
+    }
+
+    private void command(int node, String what, ObjLongConsumer<Protocol> action) {
+        command(() -> world.node(node).command(what, action));
     }
 
     /** Runs a command. If it fails, the error says how to repeat the run. */

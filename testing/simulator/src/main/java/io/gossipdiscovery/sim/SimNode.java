@@ -10,6 +10,7 @@ import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.Visibility;
 import io.gossipdiscovery.sim.history.Generation;
 import io.gossipdiscovery.sim.history.ProcessEvents;
+import io.gossipdiscovery.sim.history.ProcessQuestions;
 import io.gossipdiscovery.sim.history.Views;
 import io.gossipdiscovery.sim.network.Host;
 import io.gossipdiscovery.sim.network.Lifeline;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.ObjLongConsumer;
 
 /**
  * One simulated machine with an address. It runs one process after the other. Tests read its state
@@ -48,6 +50,7 @@ public final class SimNode implements Host {
         ABSENT,
         RUNNING,
         PAUSED,
+        ASLEEP,
         CRASHED,
         KILLED,
         LEFT
@@ -61,7 +64,7 @@ public final class SimNode implements Host {
     private final List<Lifeline> brokenLifelines = new ArrayList<>();
     private State state = State.ABSENT;
 
-    @SuppressWarnings("NullAway.Init") // set by the first start, as the next two
+    @SuppressWarnings("NullAway.Init") // set by the first start, as the next three
     private Generation generation;
 
     @SuppressWarnings("NullAway.Init")
@@ -70,7 +73,10 @@ public final class SimNode implements Host {
     @SuppressWarnings("NullAway.Init")
     private Protocol protocol;
 
-    private long clockOffsetNanos;
+    @SuppressWarnings("NullAway.Init")
+    private SimClocks clocks;
+
+    private boolean isLeaving;
     private long nextWakeUpNanos = NEVER;
     private long lastWakeUpNanos = NEVER;
     private int wakeUps;
@@ -99,10 +105,10 @@ public final class SimNode implements Host {
         return state == State.RUNNING;
     }
 
-    /** Whether a process runs or is paused. */
+    /** Whether a process runs, is paused or sleeps. */
     @Override
     public boolean isAlive() {
-        return state == State.RUNNING || state == State.PAUSED;
+        return state == State.RUNNING || state == State.PAUSED || state == State.ASLEEP;
     }
 
     /** The id of the latest process. */
@@ -148,6 +154,16 @@ public final class SimNode implements Host {
         return output.events();
     }
 
+    /** The questions of the present process. */
+    public ProcessQuestions questions() {
+        return output.questions();
+    }
+
+    /** Whether the present process has been told to leave. */
+    public boolean isLeaving() {
+        return isLeaving;
+    }
+
     /** Number of packets that the present process has rejected. */
     public long rejections() {
         return output.rejections();
@@ -181,6 +197,9 @@ public final class SimNode implements Host {
     void changeId(NodeId id) {
         generation.ended(world.nowNanos());
         generation = world.generations().start(index, id);
+        if (isLeaving) {
+            generation.leaves();
+        }
     }
 
     /** Whether an earlier process had this generation. */
@@ -199,26 +218,24 @@ public final class SimNode implements Host {
         NodeId id = new NodeId(address(), number);
         state = State.RUNNING;
         nextWakeUpNanos = NEVER;
-        clockOffsetNanos = random.nextLong(-1L << 50, 1L << 50);
+        isLeaving = false;
+        clocks = new SimClocks(world, random.nextLong(-1L << 50, 1L << 50));
         generation = world.generations().start(index, id);
         world.views().clear(index);
         world.trace().note(index, "starts", id);
         output = new NodeOutput(world, this);
         protocol = world.setup().protocol().create(id, config, random.split(), output, output);
-        protocol.start(clock());
-        protocol.setSeeds(clock(), world.setup().seedsOf(index));
-        protocol.setInstances(clock(), instances);
+        protocol.start(clocks.nanos());
+        protocol.compareClocks(clocks.nanos(), clocks.wallMillis());
+        protocol.setSeeds(clocks.nanos(), world.setup().seedsOf(index));
+        protocol.setInstances(clocks.nanos(), instances);
         inputHandled();
     }
 
-    void crash() {
-        require(isAlive(), "crash");
-        stop(State.CRASHED, "crashes");
-    }
-
-    void kill() {
-        require(isAlive(), "be killed");
-        stop(State.KILLED, "is killed");
+    /** Ends the process. If its machine goes on, it refuses connections from now on. */
+    void end(boolean withMachine) {
+        require(isAlive(), "end");
+        stop(withMachine ? State.CRASHED : State.KILLED, withMachine ? "crashes" : "is killed");
     }
 
     void pause() {
@@ -227,8 +244,19 @@ public final class SimNode implements Host {
         world.trace().note(index, "pauses", "");
     }
 
+    void sleep() {
+        require(isRunning(), "sleep");
+        state = State.ASLEEP;
+        clocks.stop();
+        world.trace().note(index, "sleeps", "");
+    }
+
     void resume() {
-        require(state == State.PAUSED, "resume");
+        require(isAlive() && !isRunning(), "resume");
+        if (state == State.ASLEEP) {
+            clocks.proceed();
+            protocol.compareClocks(clocks.nanos(), clocks.wallMillis());
+        }
         state = State.RUNNING;
         world.trace().note(index, "resumes", inbox.size());
         nextWakeUpNanos = NEVER; // the wake-up may have been missed
@@ -237,43 +265,32 @@ public final class SimNode implements Host {
         }
         brokenLifelines.forEach(this::readBrokenLifeline);
         brokenLifelines.clear();
-        protocol.advance(clock());
+        protocol.advance(clocks.nanos());
         inputHandled();
     }
 
     void leave() {
         require(isRunning(), "leave");
+        isLeaving = true;
         generation.leaves();
         world.trace().note(index, "leaves", "");
-        protocol.leave(clock());
+        protocol.leave(clocks.nanos());
         inputHandled();
     }
 
-    void setInstances(List<Instance> instances) {
-        require(isRunning(), "change its instances");
-        world.trace().note(index, "instances", instances.size());
-        protocol.setInstances(clock(), instances);
+    /** Passes a command of the application to the running process, with the time on its clock. */
+    void command(String what, ObjLongConsumer<Protocol> command) {
+        require(isRunning(), what);
+        command.accept(protocol, clocks.nanos());
         inputHandled();
     }
 
-    void checkNow(Address member) {
-        require(isRunning(), "check a member");
-        protocol.checkNow(clock(), member);
-        inputHandled();
+    SimClocks clocks() {
+        return clocks;
     }
 
-    void publish(String name, byte[] payload) {
-        require(isRunning(), "publish");
-        protocol.publish(clock(), name, payload);
-        inputHandled();
-    }
-
-    long awaitVisible(double fraction, long timeoutNanos) {
-        require(isRunning(), "wait");
-        long waitId = output.waits().start();
-        protocol.awaitVisible(clock(), waitId, fraction, timeoutNanos);
-        inputHandled();
-        return waitId;
+    NodeOutput output() {
+        return output;
     }
 
     @Override
@@ -293,14 +310,15 @@ public final class SimNode implements Host {
     private void read(SimPacket packet) {
         int from = packet.from();
         world.trace().packet("recv", index, from, packet.transport(), packet.content());
-        protocol.receive(clock(), packet.transport(), SimAddresses.of(from), packet.content());
+        Address source = world.network().sourceAddress(from);
+        protocol.receive(clocks.nanos(), packet.transport(), source, packet.content());
         packet.overwrite();
     }
 
     @Override
     public void tcpAccepted(@Nullable Object process, Address by) {
         if (state == State.RUNNING && process == protocol) {
-            protocol.tcpAccepted(clock(), by);
+            protocol.tcpAccepted(clocks.nanos(), by);
             inputHandled();
         }
     }
@@ -308,14 +326,14 @@ public final class SimNode implements Host {
     @Override
     public void tcpRefused(@Nullable Object process, Address by) {
         if (state == State.RUNNING && process == protocol) {
-            protocol.tcpRefused(clock(), by);
+            protocol.tcpRefused(clocks.nanos(), by);
             inputHandled();
         }
     }
 
     @Override
     public void lifelineBroken(Lifeline lifeline) {
-        if (state == State.PAUSED) {
+        if (isAlive() && !isRunning()) {
             brokenLifelines.add(lifeline);
         } else if (state == State.RUNNING) {
             readBrokenLifeline(lifeline);
@@ -326,7 +344,7 @@ public final class SimNode implements Host {
     private void readBrokenLifeline(Lifeline lifeline) {
         if (world.network().lifelines().remove(lifeline)) {
             world.trace().note(index, "lifeline broken", lifeline.to());
-            protocol.lifelineBroken(clock(), SimAddresses.of(lifeline.to()));
+            protocol.lifelineBroken(clocks.nanos(), SimAddresses.of(lifeline.to()));
         }
     }
 
@@ -335,12 +353,12 @@ public final class SimNode implements Host {
             return; // scheduled for an earlier deadline, or for another process
         }
         nextWakeUpNanos = NEVER;
-        if (protocol.nextDeadlineNanos() <= clock()) {
+        if (protocol.nextDeadlineNanos() <= clocks.nanos()) {
             wakeUps = lastWakeUpNanos == world.nowNanos() ? wakeUps + 1 : 0;
             lastWakeUpNanos = world.nowNanos();
             require(wakeUps < MAX_WAKE_UPS, "sleep: it wants to run again and again");
             world.trace().note(index, "wakes up", "");
-            protocol.advance(clock());
+            protocol.advance(clocks.nanos());
         }
         inputHandled();
     }
@@ -355,7 +373,7 @@ public final class SimNode implements Host {
         if (deadline == NEVER) {
             return;
         }
-        long at = Math.max(deadline - clockOffsetNanos, world.nowNanos());
+        long at = Math.max(clocks.toVirtualNanos(deadline), world.nowNanos());
         if (at < nextWakeUpNanos) {
             nextWakeUpNanos = at;
             world.loop().at(at, this::wakeUp);
@@ -370,10 +388,6 @@ public final class SimNode implements Host {
         brokenLifelines.clear();
         world.network().lifelines().processEnded(index);
         world.trace().note(index, what, "");
-    }
-
-    private long clock() {
-        return world.nowNanos() + clockOffsetNanos;
     }
 
     private void require(boolean isPossible, String what) {

@@ -6,6 +6,7 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.swim.Swim;
+import io.gossipdiscovery.swim.message.Message;
 import io.gossipdiscovery.swim.message.TransportKind;
 import io.gossipdiscovery.swim.runtime.Outbox;
 import io.gossipdiscovery.swim.runtime.SwimListener;
@@ -17,6 +18,9 @@ import java.util.random.RandomGenerator;
 
 /** Our own protocol. Passes every call on to {@link Swim}. */
 public class SwimProtocol implements Protocol {
+    /** Maximum time that a leaving node waits for the confirmation of its events. */
+    private static final long LEAVE_WAIT_NANOS = 2_750_000_000L;
+
     private final Swim swim;
 
     public SwimProtocol(
@@ -45,7 +49,7 @@ public class SwimProtocol implements Protocol {
 
     @Override
     public void leave(long nowNanos) {
-        swim.leave(nowNanos);
+        swim.leave(nowNanos, LEAVE_WAIT_NANOS);
     }
 
     @Override
@@ -81,6 +85,23 @@ public class SwimProtocol implements Protocol {
     @Override
     public void publish(long nowNanos, String name, byte[] payload) {
         swim.publish(nowNanos, name, payload);
+    }
+
+    @Override
+    public void ask(long nowNanos, Message.Question question, long timeoutNanos) {
+        List<NodeId> live =
+                members().stream().filter(it -> it.status().isLive()).map(Member::id).toList();
+        swim.ask(nowNanos, question, live, timeoutNanos);
+    }
+
+    @Override
+    public void answer(long nowNanos, NodeId asker, Message.Answer answer) {
+        swim.answer(nowNanos, asker, answer);
+    }
+
+    @Override
+    public void compareClocks(long nowNanos, long wallClockMillis) {
+        swim.compareClocks(nowNanos, wallClockMillis);
     }
 
     @Override

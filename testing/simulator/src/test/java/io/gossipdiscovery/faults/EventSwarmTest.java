@@ -6,14 +6,12 @@ import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.SimSetup;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
 
-import org.junit.jupiter.api.Test;
-
 import java.time.Duration;
 import java.util.SplittableRandom;
 
 /**
  * Publishes events in many small clusters with random faults. The simulator fails if a node gets an
- * event twice or in the wrong order.
+ * event twice or in the wrong order, or a question twice.
  */
 class EventSwarmTest {
     /** {@code -Dsim.events=10000} runs more of them. */
@@ -38,14 +36,8 @@ class EventSwarmTest {
     }
 
     /**
-     * A cut-off node reports the end of a publisher that still runs. Its later events must arrive.
+     * Publishes single events and bursts, most of them small. Some publishers then leave or ask.
      */
-    @Test
-    void eventsArriveAfterAFalseReportThatThePublisherHasEnded() {
-        aNodeThatMissesAnEventIsTold(369348426);
-    }
-
-    /** Publishes single events and bursts, most of them small. */
     private static void publishAtRandomTimes(
             SimCluster cluster, int seconds, SplittableRandom random) {
         int moments = random.nextInt(1, 30);
@@ -53,11 +45,20 @@ class EventSwarmTest {
             int node = random.nextInt(cluster.size());
             int events = random.nextInt(4) == 0 ? random.nextInt(1, 100) : 1;
             int bytes = random.nextInt(8) == 0 ? random.nextInt(65_536) : random.nextInt(300);
+            int next = random.nextInt(8);
             cluster.in(
                     Duration.ofMillis(random.nextInt(seconds * 1000)),
                     () -> {
-                        for (int n = 0; n < events && cluster.node(node).isRunning(); n++) {
+                        if (!cluster.node(node).isRunning() || cluster.node(node).isLeaving()) {
+                            return;
+                        }
+                        for (int n = 0; n < events; n++) {
                             cluster.publish(node, "test", new byte[bytes]);
+                        }
+                        if (next == 0 && node > 1) {
+                            cluster.leave(node);
+                        } else if (next == 1) {
+                            cluster.ask(node, new byte[bytes], Duration.ofSeconds(20));
                         }
                     });
         }

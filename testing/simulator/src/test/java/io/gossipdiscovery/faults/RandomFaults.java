@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.IntConsumer;
 
 /**
  * Causes random faults at random nodes and times. Each run uses only some kinds of faults, because
@@ -50,6 +51,12 @@ public final class RandomFaults {
             }
         }
         kinds.add(this::register);
+        SplittableRandom more = new SplittableRandom(seed ^ 0x51ee9);
+        for (Runnable kind : List.<Runnable>of(this::sleep, this::moveWallClock, this::nat)) {
+            if (more.nextInt(4) == 0) {
+                kinds.add(kind);
+            }
+        }
     }
 
     /** Runs the cluster and causes faults for some time. */
@@ -154,11 +161,30 @@ public final class RandomFaults {
     }
 
     private void pause(int node, int millis) {
+        suspend(node, millis, cluster::pause);
+    }
+
+    private void sleep() {
+        suspend(any(), random.nextInt(100, 20_000), cluster::sleep);
+    }
+
+    private void moveWallClock() {
+        int node = any();
+        if (cluster.node(node).isRunning()) {
+            cluster.moveWallClock(node, Duration.ofSeconds(random.nextInt(-7200, 7200)));
+        }
+    }
+
+    private void nat() {
+        cluster.network().putBehindNat(any());
+    }
+
+    private void suspend(int node, int millis, IntConsumer how) {
         if (isStopped || !cluster.node(node).isRunning()) {
             return;
         }
         long generation = cluster.node(node).id().generation();
-        cluster.pause(node);
+        how.accept(node);
         cluster.in(
                 Duration.ofMillis(millis),
                 () -> {

@@ -95,7 +95,7 @@ final class ExploredNode implements Outbox, SwimListener {
         addInput(-1);
         isLeaving = true;
         left.add(swim.self().generation());
-        swim.leave(nodes.now());
+        swim.leave(nodes.now(), 0);
         stopIfLeft();
     }
 

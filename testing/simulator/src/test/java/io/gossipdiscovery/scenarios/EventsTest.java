@@ -126,4 +126,23 @@ class EventsTest {
             packets += what.equals("send") && content.get(TYPE_AT) >= EVENTS ? 1 : 0;
         }
     }
+
+    /**
+     * A cut-off node reports the end of a publisher that still runs. Its later events must arrive.
+     */
+    @RandomSeeds(10)
+    void eventsArriveAfterAFalseReportThatThePublisherHasEnded(long seed) {
+        SimCluster cluster = Scenario.formed(6, seed, "a false report");
+        cluster.publish(0, "test", PAYLOAD);
+        cluster.runUntil(() -> allHave(cluster, 1), Duration.ofSeconds(1));
+        cluster.network().isolate(4, 5);
+        cluster.runUntil(() -> cluster.converged(4, 5), Duration.ofMinutes(2));
+        cluster.runFor(Duration.ofSeconds(5));
+        cluster.network().heal();
+        cluster.runUntil(cluster::converged, Duration.ofSeconds(60));
+
+        cluster.publish(0, "test", PAYLOAD);
+
+        cluster.runUntil(() -> allHave(cluster, 2), Duration.ofSeconds(5));
+    }
 }

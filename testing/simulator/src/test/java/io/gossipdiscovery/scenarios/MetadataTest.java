@@ -2,9 +2,13 @@ package io.gossipdiscovery.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.network.LinkQuality;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.time.Duration;
 import java.util.List;
@@ -48,5 +52,22 @@ class MetadataTest {
         cluster.runUntil(cluster::converged, Duration.ofSeconds(2));
         assertThat(cluster.detections().all()).isEmpty();
         assertThat(Scenario.catalogIds(cluster.node(0))).contains("parcels-999");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {5, 30, 100})
+    void aSecondChangeOfLargeMetadataIsAsFastAsTheFirst(int nodes) {
+        SimCluster cluster = Scenario.formed(nodes, nodes, "large metadata changes twice");
+        cluster.setInstances(3, Scenario.manyInstances());
+        Duration first = cluster.runUntil(cluster::converged, Duration.ofSeconds(5));
+        cluster.runFor(Duration.ofMillis(100));
+
+        cluster.setInstances(
+                3,
+                Scenario.manyInstances().stream()
+                        .map(instance -> instance.withStatus(InstanceStatus.DRAINING))
+                        .toList());
+
+        cluster.runUntil(cluster::converged, first.plusMillis(20));
     }
 }

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 
 /** The events of all processes. Finds those that a process got twice, in disorder, or missed. */
 public final class EventHistory {
@@ -52,9 +53,21 @@ public final class EventHistory {
         receiver.loses(process(lost.publisher()), lost, nowNanos);
     }
 
+    /** A process leaves, and lists a member as live at this moment. */
+    public void leavesWhileListing(ProcessEvents publisher, NodeId member) {
+        publisher.listedAtLeave.add(process(member));
+    }
+
+    /** A process that leaves was told that these members have not confirmed its events. */
+    public void unconfirmed(ProcessEvents publisher, List<NodeId> members) {
+        publisher.unconfirmedAtLeave =
+                members.stream().map(this::process).collect(Collectors.toSet());
+    }
+
     /**
-     * Returns a line for each event that a live process has missed without being told, although the
-     * publisher or another receiver is still alive.
+     * Returns a line for each event that a live process has missed without being told. Excuses only
+     * an event that no live process has, and only if its publisher crashed, could not see the
+     * receiver when it left, or was told of the loss.
      */
     public List<String> silentGaps(Collection<ProcessEvents> live) {
         List<String> gaps = new ArrayList<>();
@@ -65,6 +78,7 @@ public final class EventHistory {
                 }
                 for (long number : receiver.missing(publisher)) {
                     if (live.contains(publisher)
+                            || publisher.hasLeftRelyingOn(receiver)
                             || live.stream().anyMatch(other -> other.has(publisher, number))) {
                         gaps.add(name(receiver) + " misses " + number + " of " + name(publisher));
                     }

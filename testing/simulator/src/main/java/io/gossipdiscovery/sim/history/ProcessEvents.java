@@ -3,10 +3,14 @@ package io.gossipdiscovery.sim.history;
 import io.gossipdiscovery.model.messaging.EventsLost;
 import io.gossipdiscovery.model.messaging.UserEvent;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -19,6 +23,13 @@ public final class ProcessEvents {
 
     private final Map<ProcessEvents, TreeSet<Long>> received = new HashMap<>();
     private final List<Loss> losses = new ArrayList<>();
+
+    /** The processes that this one listed as live when it left. */
+    final Set<ProcessEvents> listedAtLeave = new HashSet<>();
+
+    /** The processes of which this one was told that they may lack its events, or null. */
+    @Nullable Set<ProcessEvents> unconfirmedAtLeave;
+
     private int receivedCount;
 
     ProcessEvents(long startNanos) {
@@ -33,6 +44,17 @@ public final class ProcessEvents {
     /** Number of times that this process was told that events are lost. */
     public int lostCount() {
         return losses.size();
+    }
+
+    /** Whether this process was told, when it left, that its last events may be lost. */
+    public boolean wasWarnedAtLeave() {
+        return unconfirmedAtLeave != null;
+    }
+
+    /** Whether this process has left in the belief that the receiver has all its events. */
+    boolean hasLeftRelyingOn(ProcessEvents receiver) {
+        return listedAtLeave.contains(receiver)
+                && (unconfirmedAtLeave == null || !unconfirmedAtLeave.contains(receiver));
     }
 
     void publishes(UserEvent event, long nowNanos) {

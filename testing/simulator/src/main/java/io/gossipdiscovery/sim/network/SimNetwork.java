@@ -8,6 +8,7 @@ import io.gossipdiscovery.swim.message.TransportKind;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.SplittableRandom;
 
@@ -35,6 +36,7 @@ public final class SimNetwork {
     private final SimLinks links;
     private final Lifelines lifelines;
     private final Traffic[] sent;
+    private final BitSet behindNat = new BitSet();
 
     /** Creates a network. The list of hosts may be filled later. */
     public SimNetwork(
@@ -106,6 +108,20 @@ public final class SimNetwork {
         note("reject TCP", from + " > " + to);
     }
 
+    /**
+     * Gives the packets of a node another source address, as a NAT or a new IP address does. UDP
+     * replies to that address arrive. Everything sent to the node's own address is dropped.
+     */
+    public void putBehindNat(int node) {
+        behindNat.set(node);
+        note("NAT", node);
+    }
+
+    /** Returns the address from which the packets of a node come. */
+    public Address sourceAddress(int node) {
+        return behindNat.get(node) ? SimAddresses.behindNat(node) : SimAddresses.of(node);
+    }
+
     /** Breaks all lifelines, like a router that forgets idle connections. */
     public void breakLifelines() {
         note("break lifelines", "");
@@ -115,6 +131,7 @@ public final class SimNetwork {
     /** Opens all links again. Qualities stay. */
     public void heal() {
         links.heal();
+        behindNat.clear();
         note("heal", "");
     }
 
@@ -125,13 +142,17 @@ public final class SimNetwork {
     /** Whether two nodes can exchange packets by UDP or TCP. */
     public boolean isOpen(int one, int other) {
         return links.isUsable(one, other)
+                && !behindNat.get(one)
+                && !behindNat.get(other)
                 && (links.isOpen(TransportKind.UDP, one, other)
                         || links.isOpen(TransportKind.TCP, one, other));
     }
 
     /** Whether a node can reach the machine of another one by TCP. */
     boolean isConnectable(int from, int to) {
-        return links.isUsable(from, to) && links.isOpen(TransportKind.TCP, from, to);
+        return links.isUsable(from, to)
+                && !behindNat.get(to)
+                && links.isOpen(TransportKind.TCP, from, to);
     }
 
     /** Whether a connection attempt is refused. */
@@ -145,12 +166,16 @@ public final class SimNetwork {
     }
 
     public void send(TransportKind transport, int from, Address address, ByteBuffer content) {
-        int to = SimAddresses.node(address, hosts.size());
         boolean isUdp = transport == TransportKind.UDP;
+        int repliedTo = SimAddresses.nodeBehindNat(address, hosts.size());
+        boolean isNatReply = isUdp && repliedTo != SimAddresses.UNKNOWN;
+        int to = isNatReply ? repliedTo : SimAddresses.node(address, hosts.size());
         int bytes = content.remaining();
         sent[from] =
                 sent[from].plus(isUdp ? new Traffic(1, bytes, 0, 0) : new Traffic(0, 0, 1, bytes));
-        if (to == SimAddresses.UNKNOWN || links.isBlocked(transport, from, to)) {
+        if (to == SimAddresses.UNKNOWN
+                || behindNat.get(to) && !isNatReply
+                || links.isBlocked(transport, from, to)) {
             trace.packet("blocked", from, to, transport, content);
             return;
         }

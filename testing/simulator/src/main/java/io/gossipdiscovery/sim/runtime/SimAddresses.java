@@ -13,6 +13,9 @@ public final class SimAddresses {
     private static final int NET = 10 << 24;
     private static final int PORT = 7946;
 
+    /** The port that a NAT gives to the packets of a node behind it. */
+    private static final int NAT_PORT = 47946;
+
     private SimAddresses() {}
 
     public static Address of(int node) {
@@ -26,5 +29,15 @@ public final class SimAddresses {
         }
         int node = (int) address.low() - NET - 1;
         return node >= 0 && node < nodes ? node : UNKNOWN;
+    }
+
+    /** Returns the source address of the packets of a node that is behind a NAT. */
+    public static Address behindNat(int node) {
+        return of(node).withPort(NAT_PORT);
+    }
+
+    /** Returns the node whose NAT has this address, or {@link #UNKNOWN}. */
+    public static int nodeBehindNat(Address address, int nodes) {
+        return address.port() == NAT_PORT ? node(address.withPort(PORT), nodes) : UNKNOWN;
     }
 }

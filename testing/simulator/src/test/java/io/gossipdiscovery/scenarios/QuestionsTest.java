@@ -1,0 +1,34 @@
+package io.gossipdiscovery.scenarios;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossipdiscovery.sim.SimCluster;
+import io.gossipdiscovery.sim.network.LinkQuality;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.time.Duration;
+
+/** Many nodes ask at once. The simulator fails if an application gets a question twice. */
+class QuestionsTest {
+    @ParameterizedTest
+    @CsvSource({"6, 0, 10", "6, 0.2, 10", "30, 0, 10", "6, 0, 65536"})
+    void eachApplicationGetsEachQuestionOnce(int askers, double loss, int bytes) {
+        SimCluster cluster = Scenario.formed(askers + 1, askers, "many questions");
+        cluster.network().setQuality(LinkQuality.calm().withLoss(loss));
+
+        for (int asker = 1; asker <= askers; asker++) {
+            for (int i = 0; i < 60; i++) {
+                cluster.ask(asker, new byte[bytes], Duration.ofSeconds(60));
+            }
+        }
+        cluster.runFor(Duration.ofSeconds(61));
+
+        assertThat(cluster.node(0).questions().receivedCount()).isEqualTo(askers * 60);
+        for (int asker = 1; asker <= askers; asker++) {
+            assertThat(cluster.node(asker).questions().openCount()).isZero();
+            assertThat(cluster.node(asker).questions().missingAnswers()).isZero();
+        }
+    }
+}
