@@ -9,8 +9,10 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
@@ -23,6 +25,7 @@ import org.springframework.boot.context.annotation.ImportCandidates;
 import org.springframework.context.annotation.Bean;
 
 import java.util.List;
+import java.util.concurrent.Executor;
 
 /** Keeps the rules for the packages of the starter. */
 class ArchitectureTest {
@@ -160,5 +163,25 @@ class ArchitectureTest {
                                 assertThat(constructor.getRawParameterTypes())
                                         .as(constructor.getFullName())
                                         .hasSizeLessThanOrEqualTo(MAX_CONSTRUCTOR_PARAMETERS));
+    }
+
+    /** The application may have filled the common pool, which these calls would use. */
+    @Test
+    void nothingRunsInTheCommonPool() {
+        noClasses()
+                .should()
+                .callMethodWhere(
+                        DescribedPredicate.<JavaMethodCall>describe(
+                                "an asynchronous method without an executor",
+                                call ->
+                                        call.getName().endsWith("Async")
+                                                && call.getTarget().getRawParameterTypes().stream()
+                                                        .noneMatch(
+                                                                type ->
+                                                                        type.isEquivalentTo(
+                                                                                Executor.class))))
+                .orShould()
+                .callMethodWhere(target(nameMatching("commonPool|parallel|parallelStream")))
+                .check(CLASSES);
     }
 }

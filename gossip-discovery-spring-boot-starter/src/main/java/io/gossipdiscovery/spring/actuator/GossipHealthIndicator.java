@@ -20,7 +20,7 @@ import java.util.TreeMap;
 
 /**
  * Reports the node's health. A node without peers is {@code UP}, because the first node of a
- * cluster starts alone.
+ * cluster starts alone. A node that has failed or makes no progress is {@code DOWN}.
  */
 public final class GossipHealthIndicator implements HealthIndicator {
     private final GossipNode node;
@@ -46,8 +46,12 @@ public final class GossipHealthIndicator implements HealthIndicator {
     private Health health(GossipDiscovery running) {
         List<Member> members = running.members();
         EncryptionStatus encryption = running.encryption();
-        return Health.status(running.isIsolated() ? isolated : Status.UP)
-                .withDetail("self", running.self().toString())
+        Health.Builder health =
+                running.failure()
+                        .map(reason -> Health.down().withDetail("reason", reason))
+                        .orElseGet(
+                                () -> Health.status(running.isIsolated() ? isolated : Status.UP));
+        return health.withDetail("self", running.self().toString())
                 .withDetail("cluster", node.config().cluster())
                 .withDetail("peers", peers(running, members))
                 .withDetail("members", countByStatus(members))

@@ -91,12 +91,19 @@ public final class HealthGroupWatcher implements SmartLifecycle {
     }
 
     private void check() {
-        InstanceStatus status = status();
-        if (status != last) {
-            last = status;
-            log.info("Health group '{}' is {}. Other applications see this status.", group, status);
+        try {
+            InstanceStatus status = status();
+            registration.setHealth(status);
+            if (status != last) {
+                last = status;
+                log.info(
+                        "Health group '{}' is {}. Other applications see this status.",
+                        group,
+                        status);
+            }
+        } catch (OutOfMemoryError e) {
+            // would end the checks for good
         }
-        registration.setHealth(status);
     }
 
     private InstanceStatus status() {
@@ -104,7 +111,7 @@ public final class HealthGroupWatcher implements SmartLifecycle {
         try {
             HealthDescriptor health = endpoint.healthForPath(group);
             status = health == null ? Status.UNKNOWN : health.getStatus();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             log.debug("Health group '{}' failed", group, e);
             return InstanceStatus.DOWN;
         }

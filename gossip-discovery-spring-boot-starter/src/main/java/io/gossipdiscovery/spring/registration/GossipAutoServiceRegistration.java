@@ -85,7 +85,10 @@ public final class GossipAutoServiceRegistration
     public synchronized void stop() {
         if (running) {
             running = false;
-            publish(InstanceStatus.DRAINING);
+            if (status() == InstanceStatus.UP) {
+                publish(InstanceStatus.DRAINING);
+            }
+            registrations.forEach(registry::drain);
         }
     }
 
@@ -105,11 +108,33 @@ public final class GossipAutoServiceRegistration
             return; // Child contexts publish their events here too.
         }
         boolean isReady = event.getState() == ReadinessState.ACCEPTING_TRAFFIC;
+        if (!isReady && isContextClosing()) {
+            stop();
+            return;
+        }
         InstanceStatus before =
                 setReadiness(isReady ? InstanceStatus.UP : InstanceStatus.OUT_OF_SERVICE);
         if (isReady && before == InstanceStatus.STARTING) {
             registry.awaitVisible();
         }
+    }
+
+    /**
+     * Returns whether the caller is closing an application context. Spring Boot then reports that
+     * the application refuses traffic, although its web server still answers. The event looks like
+     * one from the application, and the context is not marked as closed yet.
+     */
+    private static boolean isContextClosing() {
+        return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                .walk(
+                        frames ->
+                                frames.anyMatch(
+                                        frame ->
+                                                frame.getMethodName().equals("doClose")
+                                                        && ApplicationContext.class
+                                                                .isAssignableFrom(
+                                                                        frame
+                                                                                .getDeclaringClass())));
     }
 
     /** Runs first, so peers learn that this instance is ready before its readiness probe passes. */

@@ -12,18 +12,21 @@ import org.springframework.context.SmartLifecycle;
 
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Registers instances of this application, so that other nodes find them.
  *
  * <p>An operator can override the status of an instance with {@link #setStatus}, for example
- * through the endpoint {@code serviceregistry}. The override ends with {@link #CANCEL_OVERRIDE}.
- * {@code DRAINING} takes precedence over an override. Thread-safe.
+ * through the endpoint {@code serviceregistry}. The override ends with {@link #CANCEL_OVERRIDE}. At
+ * shutdown, an instance that is {@code UP} becomes {@code DRAINING}. Any other status stays.
+ * Thread-safe.
  */
 public final class GossipServiceRegistry
         implements ServiceRegistry<GossipRegistration>, SmartLifecycle {
@@ -38,6 +41,7 @@ public final class GossipServiceRegistry
     private final GossipNode node;
     private final Map<Instance.Key, GossipRegistration> registered = new LinkedHashMap<>();
     private final Map<Instance.Key, InstanceStatus> overrides = new HashMap<>();
+    private final Set<Instance.Key> stopping = new HashSet<>();
     private boolean running;
 
     public GossipServiceRegistry(GossipNode node) {
@@ -55,6 +59,7 @@ public final class GossipServiceRegistry
         if (registration == null) {
             return;
         }
+        stopping.remove(registration.instance().key());
         publish(registration);
         registered.put(registration.instance().key(), registration);
     }
@@ -63,6 +68,17 @@ public final class GossipServiceRegistry
     synchronized void update(GossipRegistration registration) {
         if (registered.containsKey(registration.instance().key())) {
             register(registration);
+        }
+    }
+
+    /**
+     * Marks a registration as stopping. From now on, callers see {@code DRAINING} in place of
+     * {@code UP}.
+     */
+    synchronized void drain(GossipRegistration registration) {
+        if (registered.containsKey(registration.instance().key())) {
+            stopping.add(registration.instance().key());
+            publish(registration);
         }
     }
 
@@ -84,6 +100,7 @@ public final class GossipServiceRegistry
         Instance instance = registration.instance();
         registered.remove(instance.key());
         overrides.remove(instance.key());
+        stopping.remove(instance.key());
         node.running().ifPresent(running -> running.deregister(instance));
     }
 
@@ -138,7 +155,8 @@ public final class GossipServiceRegistry
      */
     @Override
     public synchronized void start() {
-        registered.values().removeIf(known -> known.instance().status() == InstanceStatus.DRAINING);
+        registered.values().removeIf(known -> isStopping(known.instance()));
+        stopping.clear();
         registered.values().forEach(this::publish);
         running = true;
     }
@@ -165,9 +183,12 @@ public final class GossipServiceRegistry
     }
 
     private InstanceStatus visibleStatus(GossipRegistration registration) {
-        InstanceStatus own = registration.instance().status();
-        return own == InstanceStatus.DRAINING
-                ? own
-                : overrides.getOrDefault(registration.instance().key(), own);
+        Instance own = registration.instance();
+        InstanceStatus status = overrides.getOrDefault(own.key(), own.status());
+        return isStopping(own) && status == InstanceStatus.UP ? InstanceStatus.DRAINING : status;
+    }
+
+    private boolean isStopping(Instance own) {
+        return stopping.contains(own.key()) || own.status() == InstanceStatus.DRAINING;
     }
 }
