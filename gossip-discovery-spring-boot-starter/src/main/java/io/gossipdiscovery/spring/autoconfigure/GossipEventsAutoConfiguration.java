@@ -17,12 +17,10 @@ import org.springframework.context.annotation.Bean;
 
 import tools.jackson.databind.json.JsonMapper;
 
-/** Configures {@link GossipEvents} if a Jackson {@code JsonMapper} bean exists. */
-@AutoConfiguration(
-        after = GossipDiscoveryAutoConfiguration.class,
-        afterName = "org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration")
+/** Configures {@link GossipEvents} if Jackson is on the class path. */
+@AutoConfiguration(after = GossipDiscoveryAutoConfiguration.class)
 @ConditionalOnClass(JsonMapper.class)
-@ConditionalOnBean({GossipNode.class, JsonMapper.class})
+@ConditionalOnBean(GossipNode.class)
 @ConditionalOnGossipDiscoveryEnabled
 public final class GossipEventsAutoConfiguration {
 
@@ -30,12 +28,11 @@ public final class GossipEventsAutoConfiguration {
     @ConditionalOnMissingBean
     GossipEvents gossipEvents(
             GossipNode node,
-            JsonMapper json,
             ApplicationEventPublisher listeners,
             GossipDiscoveryProperties properties,
             ObjectProvider<QuestionHandler<?>> handlers) {
         return new GossipEvents(
-                node, json, listeners, properties.eventTypes(), handlers.orderedStream().toList());
+                node, listeners, properties.eventTypes(), handlers.orderedStream().toList());
     }
 
     @Bean

@@ -16,28 +16,46 @@ record Eviction(String cache, @Nullable Object key) {
     private static final int MAX_KEY_LENGTH = 1_000;
 
     /**
-     * Returns the eviction as bytes. Other instances can read keys that are a {@link String}, an
-     * {@link Integer}, a {@link Long} or a {@link UUID}. For any other key, they clear their cache.
+     * Returns this eviction if other instances can read its key, otherwise one that clears the
+     * cache. They can read a {@link String}, an {@link Integer}, a {@link Long} and a {@link UUID}.
      */
-    byte[] toBytes() {
-        String text = String.valueOf(key);
-        char type = text.length() > MAX_KEY_LENGTH ? '-' : typeOf(key);
-        return (cache + '\0' + type + (type == '-' ? "" : text)).getBytes(StandardCharsets.UTF_8);
+    Eviction sendable() {
+        boolean isReadable =
+                key instanceof String text
+                        ? text.length() <= MAX_KEY_LENGTH
+                                && StandardCharsets.UTF_8.newEncoder().canEncode(text)
+                        : typeOf(key) != '-';
+        return isReadable ? this : new Eviction(cache, null);
     }
 
+    byte[] toBytes() {
+        Object sent = sendable().key;
+        return (cache + '\0' + typeOf(sent) + (sent == null ? "" : sent))
+                .getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Reads an eviction. If its key cannot be read, the result clears the cache. */
     static Eviction read(byte[] bytes) {
-        String text = new String(bytes, StandardCharsets.UTF_8);
-        int end = text.indexOf('\0');
-        String key = text.substring(end + 2);
+        String[] parts = new String(bytes, StandardCharsets.UTF_8).split("\0", 2);
         return new Eviction(
-                text.substring(0, end),
-                switch (text.charAt(end + 1)) {
-                    case 'S' -> key;
-                    case 'I' -> Integer.valueOf(key);
-                    case 'L' -> Long.valueOf(key);
-                    case 'U' -> UUID.fromString(key);
-                    default -> null;
-                });
+                parts[0],
+                parts.length < 2 || parts[1].isEmpty()
+                        ? null
+                        : readKey(parts[1].charAt(0), parts[1].substring(1)));
+    }
+
+    private static @Nullable Object readKey(char type, String text) {
+        try {
+            return switch (type) {
+                case 'S' -> text;
+                case 'I' -> Integer.valueOf(text);
+                case 'L' -> Long.valueOf(text);
+                case 'U' -> UUID.fromString(text);
+                default -> null;
+            };
+        } catch (IllegalArgumentException e) {
+            return null;
+        }
     }
 
     private static char typeOf(@Nullable Object key) {

@@ -2,98 +2,232 @@ package io.gossipdiscovery.spring.cache;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
+import org.springframework.cache.interceptor.AbstractCacheInvoker;
+import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicLongArray;
-import java.util.function.Consumer;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
- * Wraps a local cache and applies both local and remote evictions to it.
+ * Passes each call to a local cache at once, and makes other instances evict what it changes. Also
+ * drops a value whose key has changed while the value was being computed. Thread-safe.
  *
- * <p>If a key is evicted while its value is loading, the loaded value may be stale. Evictions
- * therefore get sequence numbers, and a value is dropped if its key was evicted after the load
- * began.
+ * <p>A cache manager returns a new object of this class for each call of an annotated method. It
+ * extends the decorator only because Spring Boot's metrics look through that type. It defers
+ * nothing.
  */
-final class SharedCache {
+final class SharedCache extends TransactionAwareCacheDecorator {
+    private static final StackWalker STACK =
+            StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
+
+    /** A read of a key, and the number of the last change before it. */
+    private record Read(Object key, long since) {}
+
+    private final CacheGroup group;
+
     /**
-     * Number of slots in the table that records when keys were last evicted. Keys share slots by
-     * hash, which limits the memory needed.
+     * The cache as the application would have it: {@link #getTargetCache}, or a decorator of it.
      */
-    private static final int GROUPS = 1024;
+    private final Cache cache;
 
-    private final Cache local;
-    private final Consumer<Eviction> others;
-    private final AtomicLong lastNumber = new AtomicLong();
-    private final AtomicLongArray lastOfGroup = new AtomicLongArray(GROUPS);
+    private final long remoteChangesAtStart;
+    private final AtomicInteger calls = new AtomicInteger();
+
+    /** The first call of this object, if that was a read. */
+    private volatile @Nullable Read firstRead;
 
     /**
-     * Wraps a local cache so that its evictions can be shared with other instances.
+     * Wraps a cache.
      *
-     * @param others sends an eviction to all other instances
+     * @param isTransactionAware whether the application has asked to defer changes until the commit
      */
-    SharedCache(Cache local, Consumer<Eviction> others) {
-        this.local = local;
-        this.others = others;
+    SharedCache(CacheGroup group, Cache target, boolean isTransactionAware) {
+        super(target);
+        this.group = group;
+        cache = isTransactionAware ? new TransactionAwareCacheDecorator(target) : target;
+        remoteChangesAtStart = group.remoteChanges.last();
     }
 
-    Cache local() {
-        return local;
+    boolean isTransactionAware() {
+        return cache != getTargetCache();
+    }
+
+    @Override
+    public @Nullable ValueWrapper get(Object key) {
+        beginRead(key);
+        return cache.get(key);
+    }
+
+    @Override
+    public @Nullable CompletableFuture<?> retrieve(Object key) {
+        beginRead(key);
+        return cache.retrieve(key);
+    }
+
+    @Override
+    public <T> @Nullable T get(Object key, Callable<T> loader) {
+        long since = group.changes.last();
+        T value = cache.get(key, loader);
+        dropIfChanged(key, since);
+        return value;
+    }
+
+    @Override
+    public <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> loader) {
+        long since = group.changes.last();
+        CompletableFuture<T> value = cache.retrieve(key, loader);
+        value.thenRun(() -> dropIfChanged(key, since));
+        return value;
     }
 
     /**
-     * Returns the sequence number of the latest eviction. Callers read it before loading a value,
-     * so that they can drop the value if its key was evicted during the load.
+     * Stores a value. If {@code @Cacheable} has just loaded it, that concerns no other instance.
+     * Any other value may be new, so the others evict theirs.
      */
-    long lastEviction() {
-        return lastNumber.get();
-    }
-
-    /**
-     * Stores a value that was just loaded. If the key may have been evicted during the load, the
-     * value could be stale and is removed again.
-     *
-     * @param lastEviction result of {@link #lastEviction()} before the load began
-     */
-    void put(Object key, @Nullable Object value, long lastEviction) {
-        local.put(key, value);
-        dropIfEvicted(key, lastEviction);
-    }
-
-    /**
-     * Removes a value that could be stale because its key may have been evicted while it was
-     * loading.
-     *
-     * @param lastEviction result of {@link #lastEviction()} before the load began
-     */
-    void dropIfEvicted(Object key, long lastEviction) {
-        if (lastOfGroup.get(group(key)) > lastEviction) {
-            local.evict(key);
+    @Override
+    public void put(Object key, @Nullable Object value) {
+        if (group.isDelegating()) {
+            cache.put(key, value);
+            return;
+        }
+        int earlierCalls = countCall();
+        boolean isAnnotated = earlierCalls <= 1 && isCalledForAnnotation();
+        Read read = firstRead;
+        if (isAnnotated && read != null && read.key.equals(key)) {
+            putLoaded(key, value, read.since);
+            return;
+        }
+        long number = group.changes.add(key);
+        group.put(cache, key, value);
+        if (isAnnotated && group.remoteChanges.hasChanged(key, remoteChangesAtStart)) {
+            group.evict(getTargetCache(), key); // another instance may have written later
+            shareEviction(key);
+        } else {
+            sharePut(key, value, number);
         }
     }
 
-    void evict(Object key) {
-        // Record the eviction first, so that a concurrent load cannot leave a stale value.
-        count(group(key));
-        local.evict(key);
-    }
-
-    void clear() {
-        for (int group = 0; group < GROUPS; group++) {
-            count(group);
+    private void putLoaded(Object key, @Nullable Object value, long since) {
+        group.put(cache, key, value);
+        if (!isTransactionAware() || !TransactionSynchronizationManager.isSynchronizationActive()) {
+            dropIfChanged(key, since);
+            return;
         }
-        local.clear();
+        TransactionSynchronizationManager.registerSynchronization(
+                new TransactionSynchronization() {
+                    @Override
+                    public void afterCommit() {
+                        dropIfChanged(key, since);
+                    } // runs after the deferred put
+                });
     }
 
-    void evictOnOthers(@Nullable Object key) {
-        others.accept(new Eviction(local.getName(), key));
+    @Override
+    public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
+        if (group.isDelegating()) {
+            return cache.putIfAbsent(key, value);
+        }
+        countCall();
+        ValueWrapper existing =
+                group.delegate(() -> Optional.ofNullable(cache.putIfAbsent(key, value)))
+                        .orElse(null);
+        if (existing == null) {
+            sharePut(key, value, group.changes.add(key));
+        }
+        return existing;
     }
 
-    private void count(int group) {
-        lastOfGroup.accumulateAndGet(group, lastNumber.incrementAndGet(), Math::max);
+    @Override
+    public void evict(Object key) {
+        evict(
+                key,
+                () -> {
+                    cache.evict(key);
+                    return true;
+                });
     }
 
-    private static int group(Object key) {
-        int hash = key.hashCode();
-        return (hash ^ hash >>> 16) & GROUPS - 1;
+    @Override
+    public boolean evictIfPresent(Object key) {
+        return evict(key, () -> cache.evictIfPresent(key));
+    }
+
+    @Override
+    public void clear() {
+        evict(
+                null,
+                () -> {
+                    cache.clear();
+                    return true;
+                });
+    }
+
+    @Override
+    public boolean invalidate() {
+        return evict(null, cache::invalidate);
+    }
+
+    private boolean evict(@Nullable Object key, BooleanSupplier eviction) {
+        if (group.isDelegating()) {
+            return eviction.getAsBoolean();
+        }
+        countCall();
+        group.changes.add(key); // first, so that a running load sees that its value is stale
+        boolean wasPresent = group.delegate(eviction::getAsBoolean);
+        shareEviction(key);
+        return wasPresent;
+    }
+
+    private void shareEviction(@Nullable Object key) {
+        if (TransactionSynchronizationManager.isSynchronizationActive()) {
+            TransactionChanges.current(group, getTargetCache()).evicted(key);
+        } else {
+            group.evictOnOthers(key);
+        }
+    }
+
+    private void sharePut(Object key, @Nullable Object value, long number) {
+        if (TransactionSynchronizationManager.isSynchronizationActive()) {
+            TransactionChanges.current(group, getTargetCache()).put(key, value, number);
+        } else {
+            group.evictOnOthers(key);
+        }
+    }
+
+    private void beginRead(Object key) {
+        if (countCall() == 0) {
+            firstRead = new Read(key, group.changes.last());
+        }
+    }
+
+    /** Returns the number of earlier calls of this object, or 2 if there were more. */
+    private int countCall() {
+        return calls.get() >= 2 ? 2 : calls.getAndIncrement();
+    }
+
+    private void dropIfChanged(Object key, long since) {
+        if (group.changes.hasChanged(key, since)) {
+            group.evict(getTargetCache(), key);
+        }
+    }
+
+    /**
+     * Returns whether Spring's support for cache annotations is the caller, directly or through
+     * decorators.
+     */
+    private static boolean isCalledForAnnotation() {
+        return STACK.walk(
+                        frames ->
+                                frames.map(StackWalker.StackFrame::getDeclaringClass)
+                                        .filter(type -> !Cache.class.isAssignableFrom(type))
+                                        .findFirst())
+                .filter(AbstractCacheInvoker.class::isAssignableFrom)
+                .isPresent();
     }
 }

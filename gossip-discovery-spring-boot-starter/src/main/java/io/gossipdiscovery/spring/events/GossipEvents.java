@@ -4,11 +4,15 @@ import io.gossipdiscovery.catalog.Subscription;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.messaging.Answers;
 import io.gossipdiscovery.model.messaging.EventsLost;
+import io.gossipdiscovery.model.text.Printable;
+import io.gossipdiscovery.node.EventQueue;
 import io.gossipdiscovery.node.Messaging;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.util.function.SingletonSupplier;
 
+import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 import java.time.Duration;
@@ -19,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * Sends events and questions to all applications of the cluster, this one included.
@@ -27,16 +32,17 @@ import java.util.concurrent.CompletableFuture;
  * missing. They run sequentially on a dedicated thread. {@link QuestionHandler} beans answer the
  * questions.
  *
- * <p>Payloads are serialized as JSON. Incoming events and questions are deserialized only to types
- * listed in {@code gossip.discovery.event-types} or declared by a handler.
+ * <p>Payloads are serialized as JSON, without the application's Jackson settings. Incoming events
+ * and questions are deserialized only to types listed in {@code gossip.discovery.event-types} or
+ * declared by a handler.
  */
 public final class GossipEvents {
     private final GossipNode node;
-    private final JsonMapper json;
+    private final Supplier<JsonMapper> json =
+            SingletonSupplier.of(() -> EventJson.builder().build());
     private final ApplicationEventPublisher listeners;
     private final Set<Class<?>> types;
     private final List<QuestionHandler<?>> handlers;
-    private final EventThread thread = new EventThread("gossip-application-events");
 
     /**
      * Creates the API through which this application exchanges events and questions with others.
@@ -47,12 +53,11 @@ public final class GossipEvents {
      */
     public GossipEvents(
             GossipNode node,
-            JsonMapper json,
             ApplicationEventPublisher listeners,
             Collection<Class<?>> types,
             List<QuestionHandler<?>> handlers) {
         this.node = node;
-        this.json = json;
+
         this.listeners = listeners;
         this.types = Set.copyOf(types);
         this.handlers = List.copyOf(handlers);
@@ -63,7 +68,7 @@ public final class GossipEvents {
      *
      * @throws IllegalArgumentException if {@code gossip.discovery.event-types} does not contain the
      *     type of the event, or if the event is too large
-     * @throws IllegalStateException if the node exceeds its publish rate limit (bytes per second)
+     * @throws IllegalStateException if the node refuses the event, because it cannot send so much
      *     or is not running
      */
     public void publish(Object event) {
@@ -72,7 +77,7 @@ public final class GossipEvents {
             throw new IllegalArgumentException(
                     "Add " + type.getName() + " to gossip.discovery.event-types");
         }
-        messaging().publish(type.getName(), json.writeValueAsBytes(event));
+        messaging().publish(type.getName(), json.get().writeValueAsBytes(event));
     }
 
     /**
@@ -86,7 +91,7 @@ public final class GossipEvents {
     public <T> CompletableFuture<Replies<T>> ask(
             Object question, Class<T> answer, Duration timeout) {
         return messaging()
-                .ask(question.getClass().getName(), json.writeValueAsBytes(question), timeout)
+                .ask(question.getClass().getName(), json.get().writeValueAsBytes(question), timeout)
                 .thenApply(answers -> read(answers, answer));
     }
 
@@ -94,17 +99,13 @@ public final class GossipEvents {
      * Starts passing events to Spring's listeners, and requests to {@link QuestionHandler} beans.
      */
     public List<Subscription> subscribe(Messaging messaging) {
-        List<Subscription> subscriptions = new ArrayList<>();
+        EventQueue queue = messaging.newEventQueue("application-events");
         for (Class<?> type : types) {
-            subscriptions.add(
-                    messaging.subscribe(
-                            type.getName(),
-                            thread.run(
-                                    event ->
-                                            listeners.publishEvent(
-                                                    json.readValue(event.payload(), type)))));
+            queue.subscribe(
+                    type.getName(), event -> listeners.publishEvent(read(event.payload(), type)));
         }
-        subscriptions.add(messaging.onEventsLost(thread.run(listeners::publishEvent)));
+        queue.onEventsLost(listeners::publishEvent);
+        List<Subscription> subscriptions = new ArrayList<>(List.of(queue));
         handlers.forEach(handler -> subscriptions.add(answer(messaging, handler)));
         return subscriptions;
     }
@@ -113,16 +114,36 @@ public final class GossipEvents {
         return messaging.answer(
                 handler.type().getName(),
                 question -> {
-                    Q asked = json.readValue(question, handler.type());
-                    return json.writeValueAsBytes(handler.answer().apply(asked));
+                    Q asked = read(question, handler.type());
+                    return json.get().writeValueAsBytes(handler.answer().apply(asked));
                 });
     }
 
     private <T> Replies<T> read(Answers answers, Class<T> type) {
         Map<NodeId, T> values = new LinkedHashMap<>();
+        List<NodeId> missing = new ArrayList<>(answers.missing());
         answers.answers()
-                .forEach((member, answer) -> values.put(member, json.readValue(answer, type)));
-        return new Replies<>(values, answers.missing());
+                .forEach(
+                        (member, answer) -> {
+                            try {
+                                values.put(member, json.get().readValue(answer, type));
+                            } catch (JacksonException e) {
+                                missing.add(member);
+                            }
+                        });
+        return new Replies<>(values, missing);
+    }
+
+    private <T> T read(byte[] payload, Class<T> type) {
+        try {
+            return json.get().readValue(payload, type);
+        } catch (JacksonException e) { // not passed on, because its message has text of the sender
+            throw new IllegalArgumentException(
+                    "Cannot read a received "
+                            + type.getName()
+                            + ": "
+                            + Printable.of(e.getMessage()));
+        }
     }
 
     private Messaging messaging() {
@@ -133,7 +154,8 @@ public final class GossipEvents {
      * The answers that {@link GossipEvents#ask} has collected from the applications of the cluster.
      *
      * @param answers the answer of each node that replied
-     * @param missing members that did not answer in time, or whose handler failed
+     * @param missing members that did not answer in time, whose handler failed, or whose answer is
+     *     not of the expected type
      */
     public record Replies<T>(Map<NodeId, T> answers, List<NodeId> missing) {}
 }

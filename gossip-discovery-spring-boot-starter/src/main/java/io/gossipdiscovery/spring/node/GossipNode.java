@@ -54,7 +54,7 @@ public final class GossipNode implements SmartLifecycle, AutoCloseable {
     /**
      * Creates a node that uses the real network and joins through the seeds in {@code config}.
      *
-     * @param grace maximum time to spend sending the leave message at shutdown
+     * @param grace maximum time for the last events and the leave message at shutdown
      */
     public GossipNode(GossipConfig config, Duration grace, List<SwimListener> listeners) {
         this(config, Network.SOCKETS, List.of(), grace, listeners);
@@ -64,7 +64,7 @@ public final class GossipNode implements SmartLifecycle, AutoCloseable {
      * Creates a node. {@link #start} starts it.
      *
      * @param sources additional seeds
-     * @param grace maximum time to spend sending the leave message
+     * @param grace maximum time for the last events and the leave message
      * @param listeners callbacks on the network thread, which must not block
      */
     public GossipNode(
@@ -85,6 +85,11 @@ public final class GossipNode implements SmartLifecycle, AutoCloseable {
 
     public GossipConfig config() {
         return config;
+    }
+
+    /** Returns the maximum time for the last events and the leave message at shutdown. */
+    public Duration grace() {
+        return grace;
     }
 
     public Seeds seeds() {

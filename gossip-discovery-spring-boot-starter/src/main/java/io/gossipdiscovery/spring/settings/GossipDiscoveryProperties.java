@@ -203,10 +203,11 @@ public record GossipDiscoveryProperties(
      *
      * @param drain Maximum time to keep the web server open at shutdown while callers switch to
      *     other instances.
-     * @param grace Maximum time to spend telling other nodes that this node is leaving.
+     * @param grace Maximum time to wait until other nodes have confirmed the last events and cache
+     *     evictions, and to tell them that this node is leaving.
      */
     public record Shutdown(
-            @DefaultValue("2s") Duration drain, @DefaultValue("1s") Duration grace) {}
+            @DefaultValue("2s") Duration drain, @DefaultValue("3s") Duration grace) {}
 
     /**
      * Which instances Spring Cloud LoadBalancer may choose.

@@ -28,13 +28,15 @@ class GossipEventsTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
     private final Applications applications = new Applications();
-    private final ConfigurableApplicationContext cart = start("cart");
-    private final ConfigurableApplicationContext stock = start("stock");
+    private final ConfigurableApplicationContext cart = start("cart", "LOWER_CAMEL_CASE");
+    private final ConfigurableApplicationContext stock = start("stock", "SNAKE_CASE");
 
-    private ConfigurableApplicationContext start(String name) {
+    /** Starts an application whose REST API names fields in the given way. */
+    private ConfigurableApplicationContext start(String name, String naming) {
         return applications.start(
                 name,
                 new Class<?>[] {Shop.class},
+                "spring.jackson.property-naming-strategy=" + naming,
                 "gossip.discovery.event-types=" + PriceChanged.class.getName());
     }
 
@@ -84,9 +86,19 @@ class GossipEventsTest {
         assertThat(replies.missing()).isEmpty();
     }
 
-    record PriceChanged(String product, int price) {}
+    @Test
+    void anAnswerOfAnotherTypeCountsAsMissing() {
+        GossipEvents.Replies<Integer> replies =
+                cart.getBean(GossipEvents.class)
+                        .ask(new NameOf("shop"), Integer.class, LIMIT)
+                        .join();
 
-    record NameOf(String prefix) {}
+        assertThat(replies.missing()).hasSize(2);
+    }
+
+    record PriceChanged(String productId, int price) {}
+
+    record NameOf(String namePrefix) {}
 
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
@@ -98,7 +110,7 @@ class GossipEventsTest {
 
         @Bean
         QuestionHandler<NameOf> name(@Value("${spring.application.name}") String name) {
-            return new QuestionHandler<>(NameOf.class, asked -> asked.prefix() + " " + name);
+            return new QuestionHandler<>(NameOf.class, asked -> asked.namePrefix() + " " + name);
         }
     }
 

@@ -5,23 +5,19 @@ import io.gossipdiscovery.spring.events.NodeSubscriptions;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.jackson.autoconfigure.JsonMapperBuilderCustomizer;
 import org.springframework.cloud.bus.BusAutoConfiguration;
 import org.springframework.cloud.bus.BusBridge;
 import org.springframework.cloud.bus.BusConsumer;
 import org.springframework.cloud.bus.BusProperties;
 import org.springframework.cloud.bus.BusStreamAutoConfiguration;
 import org.springframework.cloud.bus.ConditionalOnBusEnabled;
-import org.springframework.cloud.bus.event.AckRemoteApplicationEvent;
-import org.springframework.cloud.bus.event.RemoteApplicationEvent;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
-import org.springframework.messaging.converter.MessageConverter;
 
 import tools.jackson.databind.json.JsonMapper;
 
@@ -38,24 +34,14 @@ public final class GossipBusAutoConfiguration {
             ObjectProvider<GossipNode> node,
             BusProperties properties,
             JsonMapper json,
-            @Qualifier("busJsonConverter") MessageConverter converter,
+            ConfigurableListableBeanFactory beans,
             BusConsumer consumer,
             Environment environment) {
         return new GossipBusBridge(
                 node.getIfAvailable(),
                 properties.getDestination(),
-                json,
-                new CheckingConverter(converter, environment),
+                new BusEventCodec(BusEventTypes.find(beans, json), environment),
                 consumer);
-    }
-
-    @Bean
-    @ConditionalOnMissingBean(name = "gossipBusMixins")
-    JsonMapperBuilderCustomizer gossipBusMixins() {
-        return builder ->
-                builder.addMixIn(RemoteApplicationEvent.class, EventMixins.Event.class)
-                        .addMixIn(
-                                AckRemoteApplicationEvent.class, EventMixins.Acknowledgement.class);
     }
 
     @Bean

@@ -3,8 +3,8 @@ package io.gossipdiscovery.spring.bus;
 import io.gossipdiscovery.catalog.Subscription;
 import io.gossipdiscovery.model.messaging.EventsLost;
 import io.gossipdiscovery.model.messaging.UserEvent;
+import io.gossipdiscovery.node.EventQueue;
 import io.gossipdiscovery.node.Messaging;
-import io.gossipdiscovery.spring.events.EventThread;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.jspecify.annotations.Nullable;
@@ -12,10 +12,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.cloud.bus.BusBridge;
 import org.springframework.cloud.bus.event.RemoteApplicationEvent;
-import org.springframework.messaging.converter.MessageConverter;
-import org.springframework.messaging.support.GenericMessage;
-
-import tools.jackson.databind.json.JsonMapper;
 
 import java.util.List;
 import java.util.function.Consumer;
@@ -31,44 +27,40 @@ public final class GossipBusBridge implements BusBridge {
 
     private final @Nullable GossipNode node;
     private final String destination;
-    private final JsonMapper writer;
-    private final MessageConverter reader;
+    private final BusEventCodec codec;
     private final Consumer<RemoteApplicationEvent> consumer;
-    private final EventThread thread = new EventThread("gossip-bus");
 
     /**
      * Creates a bridge.
      *
      * @param node if null, events stay in this application
      * @param destination name under which the events travel
-     * @param reader converter of Spring Cloud Bus
      * @param consumer gets all events, including those of this application
      */
-    public GossipBusBridge(
+    GossipBusBridge(
             @Nullable GossipNode node,
             String destination,
-            JsonMapper writer,
-            MessageConverter reader,
+            BusEventCodec codec,
             Consumer<RemoteApplicationEvent> consumer) {
         this.node = node;
         this.destination = destination;
-        this.writer = writer;
-        this.reader = reader;
+        this.codec = codec;
         this.consumer = consumer;
     }
 
     @Override
     public void send(RemoteApplicationEvent event) {
         if (node != null) {
-            node.discovery().messaging().publish(destination, writer.writeValueAsBytes(event));
+            node.discovery().messaging().publish(destination, codec.write(event));
         }
     }
 
     /** Receives the events of all members. They may take long, for example to refresh. */
     List<Subscription> subscribe(Messaging messaging) {
-        return List.of(
-                messaging.subscribe(destination, thread.run(this::receive)),
-                messaging.onEventsLost(thread.run(GossipBusBridge::warn)));
+        EventQueue queue = messaging.newEventQueue("bus");
+        queue.subscribe(destination, this::receive);
+        queue.onEventsLost(GossipBusBridge::warn);
+        return List.of(queue);
     }
 
     private static void warn(EventsLost lost) {
@@ -79,11 +71,9 @@ public final class GossipBusBridge implements BusBridge {
     }
 
     private void receive(UserEvent received) {
-        Object event =
-                reader.fromMessage(
-                        new GenericMessage<>(received.payload()), RemoteApplicationEvent.class);
-        if (event != null) { // else the converter has logged the error
-            consumer.accept((RemoteApplicationEvent) event);
+        RemoteApplicationEvent event = codec.read(received.payload());
+        if (event != null) {
+            consumer.accept(event);
         }
     }
 }

@@ -14,8 +14,10 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.bus.BusBridge;
 import org.springframework.cloud.bus.event.AckRemoteApplicationEvent;
 import org.springframework.cloud.bus.event.RefreshRemoteApplicationEvent;
+import org.springframework.cloud.bus.event.RemoteApplicationEvent;
 import org.springframework.cloud.bus.event.SentApplicationEvent;
 import org.springframework.cloud.bus.event.UnknownRemoteApplicationEvent;
+import org.springframework.cloud.bus.jackson.SubtypeModule;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -76,6 +78,56 @@ class GossipBusTest {
                             .containsOnlyOnce("spring.cloud.bus.shutdown.enabled");
                 });
     }
+
+    @Test
+    void theFormatDoesNotDependOnTheJacksonSettingsOfTheApplication() {
+        application
+                .withPropertyValues("spring.jackson.property-naming-strategy=SNAKE_CASE")
+                .run(
+                        context -> {
+                            Queue<String> sent = new ConcurrentLinkedQueue<>();
+                            context.getBean(GossipNode.class)
+                                    .discovery()
+                                    .messaging()
+                                    .subscribe(
+                                            "springCloudBus",
+                                            event ->
+                                                    sent.add(
+                                                            new String(
+                                                                    event.payload(),
+                                                                    StandardCharsets.UTF_8)));
+
+                            publish(
+                                    context,
+                                    event("RefreshRemoteApplicationEvent", "shop:**", "'id': '7'"));
+
+                            await().atMost(LIMIT)
+                                    .until(
+                                            () ->
+                                                    sent.stream()
+                                                            .anyMatch(
+                                                                    json ->
+                                                                            json.contains(
+                                                                                    "\"ackId\":\"7\"")));
+                        });
+    }
+
+    @Test
+    void subtypesOfTheApplicationsMapperAreKnown() {
+        application
+                .withBean(SubtypeModule.class, () -> new SubtypeModule(Greeting.class))
+                .run(
+                        context -> {
+                            receive(context, event("GossipBusTest$Greeting", "**", "'id': '1'"));
+
+                            assertThat(context.getBean(Received.class).events)
+                                    .extracting(SentApplicationEvent::getType)
+                                    .contains(Greeting.class);
+                        });
+    }
+
+    @SuppressWarnings("serial")
+    static class Greeting extends RemoteApplicationEvent {}
 
     @Test
     void theReceiverCanAllowProperties() {

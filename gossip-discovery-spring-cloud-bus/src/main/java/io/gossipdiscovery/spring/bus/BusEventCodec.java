@@ -1,22 +1,25 @@
 package io.gossipdiscovery.spring.bus;
 
 import io.gossipdiscovery.model.text.Printable;
+import io.gossipdiscovery.spring.events.EventJson;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.cloud.bus.event.AckRemoteApplicationEvent;
 import org.springframework.cloud.bus.event.EnvironmentChangeRemoteApplicationEvent;
+import org.springframework.cloud.bus.event.RemoteApplicationEvent;
 import org.springframework.cloud.bus.event.ShutdownRemoteApplicationEvent;
+import org.springframework.cloud.bus.event.UnknownRemoteApplicationEvent;
 import org.springframework.core.env.Environment;
-import org.springframework.messaging.Message;
-import org.springframework.messaging.MessageHeaders;
-import org.springframework.messaging.converter.MessageConverter;
 
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.exc.InvalidTypeIdException;
 import tools.jackson.databind.json.JsonMapper;
 
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -24,44 +27,65 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * Drops received events that Spring Cloud Bus must not get. Logs the first one of each kind.
- * Thread-safe.
+ * Writes and reads events as JSON, without the application's Jackson settings. Drops received
+ * events that Spring Cloud Bus must not get, and logs the first one of each kind. Thread-safe.
  *
  * <p>Spring Cloud Bus trusts each event, because a broker has a login. Here, every member can send
  * events. So an event sets properties or stops the application only if the application allows it.
  */
-final class CheckingConverter implements MessageConverter {
+final class BusEventCodec {
     /** Types of events, and the property of Spring Cloud Bus that allows each. */
     private static final Map<Class<?>, String> SWITCHES =
             Map.of(
                     EnvironmentChangeRemoteApplicationEvent.class, "spring.cloud.bus.env.enabled",
                     ShutdownRemoteApplicationEvent.class, "spring.cloud.bus.shutdown.enabled");
 
-    private static final JsonMapper JSON =
-            JsonMapper.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
-
     private static final Logger log = LoggerFactory.getLogger(GossipBusBridge.class);
 
-    private final MessageConverter converter;
+    private final JsonMapper json;
 
     /** Read at the start, so that an event that sets properties cannot allow more. */
     private final Map<Class<?>, String> forbidden = new HashMap<>(SWITCHES);
 
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
 
-    CheckingConverter(MessageConverter converter, Environment environment) {
-        this.converter = converter;
+    /**
+     * Creates a codec.
+     *
+     * @param types the types of events that this application may create
+     */
+    BusEventCodec(Collection<Class<?>> types, Environment environment) {
+        json =
+                EventJson.builder()
+                        .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+                        .addMixIn(RemoteApplicationEvent.class, EventMixins.Event.class)
+                        .addMixIn(
+                                AckRemoteApplicationEvent.class, EventMixins.Acknowledgement.class)
+                        .registerSubtypes(types)
+                        .build();
         forbidden
                 .values()
                 .removeIf(property -> environment.getProperty(property, Boolean.class, false));
     }
 
-    @Override
-    public @Nullable Object fromMessage(Message<?> message, Class<?> type) {
-        if (!isWellFormed((byte[]) message.getPayload())) {
+    byte[] write(RemoteApplicationEvent event) {
+        return json.writeValueAsBytes(event);
+    }
+
+    /** Returns the event, or null if it is dropped. */
+    @Nullable RemoteApplicationEvent read(byte[] payload) {
+        if (!isWellFormed(payload)) {
             return drop("is not valid");
         }
-        Object event = converter.fromMessage(message, type);
+        RemoteApplicationEvent event;
+        try {
+            event = json.readValue(payload, RemoteApplicationEvent.class);
+        } catch (InvalidTypeIdException e) {
+            return new UnknownRemoteApplicationEvent(
+                    new Object(), Printable.of(e.getTypeId()), payload);
+        } catch (JacksonException e) {
+            return drop("does not fit the class of its type in this application");
+        }
         for (Map.Entry<Class<?>, String> entry : forbidden.entrySet()) {
             if (entry.getKey().isInstance(event)) {
                 return drop(
@@ -75,20 +99,15 @@ final class CheckingConverter implements MessageConverter {
         return event;
     }
 
-    @Override
-    public @Nullable Message<?> toMessage(Object payload, @Nullable MessageHeaders headers) {
-        return converter.toMessage(payload, headers);
-    }
-
     /** Checks the fields that all events have, because Spring Cloud Bus logs them unescaped. */
-    private static boolean isWellFormed(byte[] json) {
+    private boolean isWellFormed(byte[] payload) {
         try {
-            JsonNode event = JSON.readTree(json);
+            JsonNode event = json.readTree(payload);
             return event.isObject()
                     && (!event.has("timestamp") || event.get("timestamp").isNumber())
                     && Stream.of("id", "originService", "destinationService")
                             .map(event::path)
-                            .allMatch(CheckingConverter::isPrintable);
+                            .allMatch(BusEventCodec::isPrintable);
         } catch (JacksonException e) {
             return false;
         }
@@ -98,7 +117,7 @@ final class CheckingConverter implements MessageConverter {
         return !field.isString() || Printable.isPrintable(field.stringValue());
     }
 
-    private @Nullable Object drop(String reason) {
+    private @Nullable RemoteApplicationEvent drop(String reason) {
         if (logged.add(reason)) {
             log.warn(
                     "Ignored an event of Spring Cloud Bus that {}. Further cases are not logged",
