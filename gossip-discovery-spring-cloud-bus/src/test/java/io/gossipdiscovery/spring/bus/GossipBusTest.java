@@ -83,6 +83,7 @@ class GossipBusTest {
     void theFormatDoesNotDependOnTheJacksonSettingsOfTheApplication() {
         application
                 .withPropertyValues("spring.jackson.property-naming-strategy=SNAKE_CASE")
+                .withBean(SubtypeModule.class, () -> new SubtypeModule(Greeting.class))
                 .run(
                         context -> {
                             Queue<String> sent = new ConcurrentLinkedQueue<>();
@@ -99,7 +100,7 @@ class GossipBusTest {
 
                             publish(
                                     context,
-                                    event("RefreshRemoteApplicationEvent", "shop:**", "'id': '7'"));
+                                    event("GossipBusTest$Greeting", "shop:**", "'id': '7'"));
 
                             await().atMost(LIMIT)
                                     .until(
