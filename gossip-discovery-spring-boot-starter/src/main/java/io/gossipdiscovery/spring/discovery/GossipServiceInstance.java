@@ -2,10 +2,12 @@ package io.gossipdiscovery.spring.discovery;
 
 import io.gossipdiscovery.model.Instance;
 
+import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 
 import java.net.URI;
 import java.util.Collections;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -32,7 +34,7 @@ public final class GossipServiceInstance implements ServiceInstance {
         this.host =
                 instance.host().indexOf(':') >= 0 ? "[" + instance.host() + "]" : instance.host();
         this.metadata = metadata(instance);
-        String scheme = metadata.getOrDefault(SCHEME, instance.secure() ? "https" : "http");
+        String scheme = scheme(metadata.getOrDefault(SCHEME, "http"), instance.secure());
         String port = instance.port() > 0 ? ":" + instance.port() : "";
         this.uri = URI.create(scheme + "://" + host + port);
     }
@@ -64,7 +66,7 @@ public final class GossipServiceInstance implements ServiceInstance {
 
     @Override
     public boolean isSecure() {
-        return instance.secure();
+        return instance.secure() || "https".equalsIgnoreCase(uri.getScheme());
     }
 
     @Override
@@ -77,9 +79,16 @@ public final class GossipServiceInstance implements ServiceInstance {
         return metadata;
     }
 
+    /**
+     * Returns {@code https} if the instance has TLS, otherwise null. For the registered scheme, use
+     * {@link #getUri}.
+     *
+     * <p>Spring Cloud replaces the scheme of the caller's URL with this one, unless it is null. Any
+     * other value would let a member take TLS away from a call to {@code https://service}.
+     */
     @Override
-    public String getScheme() {
-        return uri.getScheme();
+    public @Nullable String getScheme() {
+        return isSecure() ? "https" : null;
     }
 
     @Override
@@ -98,6 +107,12 @@ public final class GossipServiceInstance implements ServiceInstance {
     @Override
     public String toString() {
         return instance.key() + " at " + uri;
+    }
+
+    /** Metadata cannot take TLS away from an instance that has it. */
+    private static String scheme(String announced, boolean isSecure) {
+        boolean isPlain = announced.equalsIgnoreCase("http") || announced.equalsIgnoreCase("ws");
+        return isSecure && isPlain ? announced.toLowerCase(Locale.ROOT) + "s" : announced;
     }
 
     private static Map<String, String> metadata(Instance instance) {

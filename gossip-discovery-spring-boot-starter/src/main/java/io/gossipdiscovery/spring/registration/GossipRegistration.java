@@ -71,7 +71,7 @@ public final class GossipRegistration implements Registration {
 
     @Override
     public String getScheme() {
-        return current.getScheme();
+        return current.getUri().getScheme();
     }
 
     @Override

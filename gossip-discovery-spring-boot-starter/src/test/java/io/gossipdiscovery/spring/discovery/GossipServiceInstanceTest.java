@@ -6,6 +6,8 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerUriTools;
 
 import java.net.URI;
@@ -22,7 +24,7 @@ class GossipServiceInstanceTest {
 
         assertThat(instance.getServiceId()).isEqualTo("Cart");
         assertThat(instance.getInstanceId()).isEqualTo("cart-1");
-        assertThat(instance.getScheme()).isEqualTo("http");
+        assertThat(instance.getScheme()).isNull();
         assertThat(instance.getUri()).isEqualTo(URI.create("http://127.0.0.1:8080"));
         assertThat(instance.getMetadata()).isEqualTo(Map.of("zone", "n1", "version", "1.2"));
     }
@@ -38,6 +40,25 @@ class GossipServiceInstanceTest {
 
         assertThat(instance.getScheme()).isEqualTo("https");
         assertThat(instance.getUri()).isEqualTo(URI.create("https://127.0.0.1:8080"));
+    }
+
+    @Test
+    void metadataCannotTakeTlsAway() {
+        GossipServiceInstance instance =
+                new GossipServiceInstance(
+                        CART.withSecure(true).withMetadata(Map.of("scheme", "http")));
+
+        assertThat(instance.isSecure()).isTrue();
+        assertThat(instance.getUri()).isEqualTo(URI.create("https://127.0.0.1:8080"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"http", "https", "ws", "wss"})
+    void aCallToAnInstanceWithoutTlsKeepsItsScheme(String asked) {
+        URI url = URI.create(asked + "://cart/");
+
+        assertThat(LoadBalancerUriTools.reconstructURI(new GossipServiceInstance(CART), url))
+                .hasScheme(asked);
     }
 
     @Test
