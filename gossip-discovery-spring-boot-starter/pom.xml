@@ -87,6 +87,23 @@
                 </exclusion>
             </exclusions>
         </dependency>
+        <!-- Only to compile: Surefire leaves it out. The integration tests use it. -->
+        <dependency>
+            <groupId>org.springframework.cloud</groupId>
+            <artifactId>spring-cloud-gateway-server-webmvc</artifactId>
+            <optional>true</optional>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
+            <groupId>jakarta.servlet</groupId>
+            <artifactId>jakarta.servlet-api</artifactId>
+            <optional>true</optional>
+        </dependency>
         <dependency>
             <groupId>io.micrometer</groupId>
             <artifactId>micrometer-core</artifactId>
@@ -182,6 +199,9 @@
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
                     <forkCount>2</forkCount>
+                    <classpathDependencyExcludes>
+                        <exclude>org.springframework.cloud:spring-cloud-gateway-server-webmvc</exclude>
+                    </classpathDependencyExcludes>
                 </configuration>
             </plugin>
             <plugin>

@@ -18,7 +18,7 @@
     <properties>
         <automatic.module.name>io.gossipdiscovery.integration</automatic.module.name>
         <maven.deploy.skip>true</maven.deploy.skip>
-        <!-- The tests start about twenty applications, which takes a minute. Run them with: mvn -Pintegration -DskipTests -pl testing/integration-tests -am verify -->
+        <!-- The tests start about twenty applications and call each HTTP client with each fault, which takes three minutes. Run them with: mvn -Pintegration -DskipTests -pl testing/integration-tests -am verify -->
         <integration.skip>true</integration.skip>
     </properties>
 
@@ -90,6 +90,37 @@
             <scope>test</scope>
         </dependency>
         <dependency>
+            <groupId>org.springframework.cloud</groupId>
+            <artifactId>spring-cloud-starter-openfeign</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.github.openfeign</groupId>
+            <artifactId>feign-hc5</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.eclipse.jetty</groupId>
+            <artifactId>jetty-client</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.eclipse.jetty</groupId>
+            <artifactId>jetty-reactive-httpclient</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.apache.httpcomponents.core5</groupId>
+            <artifactId>httpcore5-reactive</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <!-- Applications.DEFAULTS switches it off. -->
+        <dependency>
+            <groupId>org.springframework.retry</groupId>
+            <artifactId>spring-retry</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
             <groupId>de.codecentric</groupId>
             <artifactId>spring-boot-admin-starter-server</artifactId>
             <version>4.1.2</version>
@@ -105,6 +136,10 @@
                 <configuration>
                     <!-- Ignores -DskipTests, so that these tests can run without the unit tests. -->
                     <skipTests>${integration.skip}</skipTests>
+                    <systemPropertyVariables>
+                        <!-- No name server is asked, also not for the names that must be unknown. -->
+                        <jdk.net.hosts.file>${project.basedir}/src/test/resources/hosts</jdk.net.hosts.file>
+                    </systemPropertyVariables>
                 </configuration>
             </plugin>
         </plugins>

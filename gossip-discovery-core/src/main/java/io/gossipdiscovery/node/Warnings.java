@@ -94,8 +94,9 @@ final class Warnings implements SwimListener {
                     threads.warn(
                             "Node {} cannot connect to {} at {}:{}, although this application is"
                                     + " running. Check that this is the address that callers should"
-                                    + " use (gossip.discovery.registration.host and port), and that"
-                                    + " no firewall blocks it.",
+                                    + " use (gossip.discovery.registration.host and port), that no"
+                                    + " firewall blocks it, and that callers accept its certificate"
+                                    + " if they use TLS.",
                             caller.address(),
                             instance.service(),
                             host,

@@ -13,6 +13,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.ssl.SslBundles;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClients;
 import org.springframework.cloud.loadbalancer.config.BlockingLoadBalancerClientAutoConfiguration;
@@ -21,8 +22,8 @@ import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.annotation.Bean;
 
 /**
- * Adds outlier ejection to Spring Cloud LoadBalancer, and retries a request on another instance if
- * the client cannot connect.
+ * Adds outlier ejection to Spring Cloud LoadBalancer, and sends a safe request to another instance
+ * if the client cannot connect.
  */
 @AutoConfiguration(
         after = {GossipDiscoveryAutoConfiguration.class, LoadBalancerAutoConfiguration.class},
@@ -39,7 +40,7 @@ public final class GossipLoadBalancerAutoConfiguration {
         return new OutlierEjection(properties.loadBalancer().ejectionTime());
     }
 
-    /** Lets HTTP clients retry a request on another instance if they cannot connect. */
+    /** Lets HTTP clients send a safe request to another instance if they cannot connect. */
     @Bean
     @ConditionalOnMissingBean
     @ConditionalOnBooleanProperty(
@@ -52,8 +53,12 @@ public final class GossipLoadBalancerAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     CallOutcomes callOutcomes(
-            GossipNode node, OutlierEjection ejection, ObjectProvider<Resender> resender) {
-        return new CallOutcomes(node, ejection, resender.getIfAvailable(Resender::new));
+            GossipNode node,
+            OutlierEjection ejection,
+            ObjectProvider<Resender> resender,
+            ObjectProvider<SslBundles> bundles) {
+        return new CallOutcomes(
+                node, ejection, resender.getIfAvailable(Resender::new), bundles.getIfUnique());
     }
 
     @Bean

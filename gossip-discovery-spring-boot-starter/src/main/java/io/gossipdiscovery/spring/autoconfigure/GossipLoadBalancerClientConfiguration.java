@@ -2,7 +2,9 @@ package io.gossipdiscovery.spring.autoconfigure;
 
 import io.gossipdiscovery.spring.actuator.GossipMeters;
 import io.gossipdiscovery.spring.loadbalancer.CallableInstances;
+import io.gossipdiscovery.spring.loadbalancer.GatewayAttempts;
 import io.gossipdiscovery.spring.loadbalancer.OutlierEjection;
+import io.gossipdiscovery.spring.loadbalancer.Resender;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -46,6 +48,15 @@ public final class GossipLoadBalancerClientConfiguration {
     DiscoveryClient callableDiscoveryClient(ApplicationContext context, OutlierEjection ejection) {
         return new CallableInstances(ejection)
                 .wrap(parentOf(context).getBean(DiscoveryClient.class));
+    }
+
+    @Bean
+    @ConditionalOnBean(Resender.class)
+    GatewayAttempts gatewayAttempts(
+            Environment environment, LoadBalancerClientFactory loadBalancers) {
+        return new GatewayAttempts(
+                Objects.requireNonNull(LoadBalancerClientFactory.getName(environment)),
+                loadBalancers);
     }
 
     /**

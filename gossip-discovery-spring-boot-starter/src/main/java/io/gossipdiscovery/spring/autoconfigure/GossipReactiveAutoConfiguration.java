@@ -4,8 +4,8 @@ import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
 import io.gossipdiscovery.spring.discovery.GossipReactiveDiscoveryClient;
 import io.gossipdiscovery.spring.discovery.InstanceFilter;
 import io.gossipdiscovery.spring.loadbalancer.Resender;
-import io.gossipdiscovery.spring.loadbalancer.ResendingGatewayFilter;
 import io.gossipdiscovery.spring.loadbalancer.ResendingWebClientFilter;
+import io.gossipdiscovery.spring.loadbalancer.ResendingWebFluxGateway;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.spring.settings.GossipDiscoveryProperties;
 
@@ -78,12 +78,12 @@ public final class GossipReactiveAutoConfiguration {
     }
 
     @Configuration(proxyBeanMethods = false)
-    @ConditionalOnClass(GlobalFilter.class)
+    @ConditionalOnClass(value = GlobalFilter.class, name = "reactor.netty.http.client.HttpClient")
     @ConditionalOnBean(Resender.class)
     static class Gateway {
         @Bean
-        ResendingGatewayFilter resendingGatewayFilter(Resender resender) {
-            return new ResendingGatewayFilter(resender);
+        static ResendingWebFluxGateway resendingWebFluxGateway() {
+            return new ResendingWebFluxGateway();
         }
     }
 }

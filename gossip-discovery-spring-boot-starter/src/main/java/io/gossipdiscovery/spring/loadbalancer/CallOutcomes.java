@@ -7,23 +7,28 @@ import io.gossipdiscovery.model.ClusterEvent.Kind;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.spring.node.GossipNode;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.ssl.SslBundles;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.CompletionContext;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerLifecycle;
 import org.springframework.cloud.client.loadbalancer.Request;
+import org.springframework.cloud.client.loadbalancer.RequestData;
 import org.springframework.cloud.client.loadbalancer.Response;
 import org.springframework.cloud.client.loadbalancer.TimedRequestContext;
 
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Receives the outcome of each load-balanced call. If the connection to an instance failed, ejects
- * the instance and tells the {@link Resender} whether the request was sent. Runs on the threads
- * that make the calls.
+ * Receives the outcome of each load-balanced call. If a connection failed, tells the {@link
+ * Resender}, and ejects the instance once a {@link ConnectionCheck} has confirmed the failure. Runs
+ * on the threads that make the calls, and never blocks them.
  */
 public final class CallOutcomes implements LoadBalancerLifecycle<Object, Object, ServiceInstance> {
     private static final Logger log = LoggerFactory.getLogger(CallOutcomes.class);
@@ -31,8 +36,20 @@ public final class CallOutcomes implements LoadBalancerLifecycle<Object, Object,
     private final GossipNode node;
     private final OutlierEjection ejection;
     private final Resender resender;
+    private final ConnectionCheck check;
 
-    public CallOutcomes(GossipNode node, OutlierEjection ejection, Resender resender) {
+    /**
+     * Creates the receiver for one application.
+     *
+     * @param bundles the application's certificates, to check those of instances; null if it has
+     *     none
+     */
+    public CallOutcomes(
+            GossipNode node,
+            OutlierEjection ejection,
+            Resender resender,
+            @Nullable SslBundles bundles) {
+        this.check = new ConnectionCheck(bundles);
         this.node = node;
         this.ejection = ejection;
         this.resender = resender;
@@ -58,23 +75,48 @@ public final class CallOutcomes implements LoadBalancerLifecycle<Object, Object,
     public void onComplete(CompletionContext<Object, ServiceInstance, Object> outcome) {
         Response<ServiceInstance> chosen = outcome.getLoadBalancerResponse();
         ServiceInstance called = chosen == null ? null : chosen.getServer();
-        if (called == null) {
-            return;
+        Request<Object> request = outcome.getLoadBalancerRequest();
+        if (called != null && !GatewayAttempts.isReported(request)) {
+            report(called, request, outcome.getThrowable());
         }
-        Throwable exception = outcome.getThrowable();
+    }
+
+    /** Takes the outcome of one attempt. Without an exception, the instance has answered. */
+    void report(ServiceInstance called, Request<Object> request, @Nullable Throwable exception) {
         if (exception == null) {
             ejection.callFailures().succeeded(called);
             ejection.readmit(called);
             return;
         }
         ConnectionFailure failure = ConnectionFailure.of(exception, called).orElse(null);
-        if (failure == ConnectionFailure.REFUSED || failure == ConnectionFailure.TIMED_OUT) {
-            resender.addUnsent(exception);
+        if (failure == null || failure == ConnectionFailure.TLS && !usesTls(called, request)) {
+            return;
         }
-        if (failure == ConnectionFailure.REFUSED
-                || failure != null && !hasAnswered(called, outcome.getLoadBalancerRequest())) {
-            eject(called, failure, exception);
+        if (failure != ConnectionFailure.BROKEN) {
+            resender.addFailedConnection(exception);
         }
+        CatalogEntry entry = find(called).orElse(null);
+        if (entry == null) {
+            return; // the instance is deregistered, or comes from another registry
+        }
+        if (failure != ConnectionFailure.REFUSED && hasAnswered(called, request)) {
+            return;
+        }
+        if (failure == ConnectionFailure.BROKEN || ejection.isEjected(entry.instance())) {
+            eject(called, entry, failure, exception);
+        } else {
+            ejectIfConfirmed(called, entry, failure, exception);
+        }
+    }
+
+    /** If the call was made without TLS, a failure of TLS is about the target of a redirect. */
+    private static boolean usesTls(ServiceInstance called, Request<Object> request) {
+        RequestData data = GatewayAttempts.dataOf(request);
+        if (called.isSecure() || data == null) {
+            return called.isSecure();
+        }
+        URI url = Objects.requireNonNullElse(GatewayAttempts.urlOf(data), data.getUrl());
+        return "https".equalsIgnoreCase(url.getScheme());
     }
 
     /**
@@ -86,13 +128,30 @@ public final class CallOutcomes implements LoadBalancerLifecycle<Object, Object,
                 && ejection.hasAnsweredSince(called, context.getRequestStartTime());
     }
 
-    private void eject(ServiceInstance called, ConnectionFailure failure, Throwable exception) {
-        CatalogEntry entry = find(called).orElse(null);
-        if (entry == null) {
-            return; // the instance is deregistered, or comes from another registry
+    private void ejectIfConfirmed(
+            ServiceInstance called,
+            CatalogEntry entry,
+            ConnectionFailure seen,
+            Throwable exception) {
+        InstanceAddress address = InstanceAddress.of(called);
+        if (!ejection.startCheck(address)) {
+            return;
         }
+        check.start(address, seen)
+                .thenAccept(
+                        confirmed ->
+                                confirmed.ifPresent(
+                                        failure -> eject(called, entry, failure, exception)))
+                .whenComplete((done, e) -> ejection.endCheck(address));
+    }
+
+    private void eject(
+            ServiceInstance called,
+            CatalogEntry entry,
+            ConnectionFailure failure,
+            Throwable exception) {
         ejection.callFailures().failed(called, failure);
-        Duration time = ejection.eject(called);
+        Duration time = ejection.eject(called, failure);
         if (time.isZero()) {
             return; // already ejected, or ejection is disabled
         }
@@ -112,7 +171,7 @@ public final class CallOutcomes implements LoadBalancerLifecycle<Object, Object,
                         time.toSeconds(),
                         exception.toString());
         if (failure != ConnectionFailure.BROKEN) {
-            node.running().ifPresent(running -> check(running, entry, failure));
+            node.running().ifPresent(running -> tell(running, entry, failure));
         }
     }
 
@@ -132,14 +191,14 @@ public final class CallOutcomes implements LoadBalancerLifecycle<Object, Object,
     }
 
     /**
-     * Probes the node of an instance that could not be called, because that node may be dead. After
-     * a refused connection, also tells the node by UDP, in case it is alive but registered a wrong
-     * port.
+     * Probes the node of an instance that could not be called, because that node may be dead.
+     * Unless the connection timed out, also tells the node by UDP, in case it is alive but has
+     * registered a wrong address.
      */
-    private static void check(
+    private static void tell(
             GossipDiscovery running, CatalogEntry entry, ConnectionFailure failure) {
         running.checkNow(entry.node().address());
-        if (failure == ConnectionFailure.REFUSED) {
+        if (failure != ConnectionFailure.TIMED_OUT) {
             running.reportUnreachable(entry.node(), entry.instance());
         }
     }

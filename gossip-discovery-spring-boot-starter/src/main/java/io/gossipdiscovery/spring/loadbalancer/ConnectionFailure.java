@@ -11,31 +11,36 @@ import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpTimeoutException;
 import java.nio.channels.AsynchronousCloseException;
 import java.nio.channels.ClosedChannelException;
+import java.nio.channels.UnresolvedAddressException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
+import javax.net.ssl.SSLException;
+
 /**
  * How the connection to an instance failed. HTTP error statuses and read timeouts do not count as
  * connection failures.
+ *
+ * <p>No failure proves that the request was not sent: it may be about a second connection that the
+ * client has opened by itself.
  */
 enum ConnectionFailure {
-    /** Connection refused, or no route to the host. The request was not sent. */
+    /** Connection refused, or no route to the host. */
     REFUSED,
-    /**
-     * Connect timeout. The request was not sent. Either the instance is unresponsive, or this
-     * application is slow.
-     */
+    /** Connect timeout. Either the instance is unresponsive, or this application is slow. */
     TIMED_OUT,
-    /**
-     * The connection closed before the response, or the network is down. The instance may have
-     * received the request.
-     */
+    /** The name of the host has no address. */
+    UNKNOWN_HOST,
+    /** The certificate is wrong, or TLS has failed for another reason. */
+    TLS,
+    /** The connection closed before the response, or the network is down. */
     BROKEN;
 
     /** Maximum number of nested causes to look at. */
@@ -53,11 +58,18 @@ enum ConnectionFailure {
                     "org.springframework.web.reactive.function.client.WebClientRequestException",
                     ConnectionFailure.class.getClassLoader());
 
+    /** Returns whether a fault of this application can make all instances fail in this way. */
+    boolean mayBeLocal() {
+        return this == TIMED_OUT || this == UNKNOWN_HOST || this == TLS;
+    }
+
     /** Returns how the connection failed, or empty if the exception has another cause. */
     static Optional<ConnectionFailure> of(Throwable exception, ServiceInstance called) {
-        if (!isAbout(called, exception)) {
-            return Optional.empty();
-        }
+        return isAbout(called, exception) ? of(exception) : Optional.empty();
+    }
+
+    /** Returns the same for an exception that is known to come from the connection. */
+    static Optional<ConnectionFailure> of(Throwable exception) {
         Throwable cause = exception;
         for (int i = 0; cause != null && i < MAX_CAUSES; i++) {
             if (isLocalProblem(cause)) {
@@ -72,8 +84,15 @@ enum ConnectionFailure {
             if (isRefused(cause)) {
                 return Optional.of(REFUSED);
             }
+            if (cause instanceof UnknownHostException
+                    || cause instanceof UnresolvedAddressException) {
+                return Optional.of(UNKNOWN_HOST);
+            }
             if (isBroken(cause)) {
                 return Optional.of(BROKEN);
+            }
+            if (cause instanceof SSLException) {
+                return Optional.of(TLS);
             }
             cause = cause.getCause();
         }
@@ -93,7 +112,9 @@ enum ConnectionFailure {
         if (HAS_WEB_CLIENT && exception instanceof WebClientRequestException request) {
             return request.getUri().toString().toLowerCase(Locale.ROOT).contains(address);
         }
-        return exception instanceof IOException || exception instanceof UncheckedIOException;
+        return exception instanceof IOException
+                || exception instanceof UncheckedIOException
+                || exception.getCause() instanceof SSLException; // as Netty's decoder throws it
     }
 
     /** Returns whether this machine ran out of ephemeral ports or file descriptors. */

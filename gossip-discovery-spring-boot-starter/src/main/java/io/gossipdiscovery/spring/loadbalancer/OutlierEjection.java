@@ -5,10 +5,13 @@ import io.gossipdiscovery.model.Instance;
 import org.springframework.cloud.client.ServiceInstance;
 
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
  * Remembers the instances that calls from this application could not reach, so that its load
@@ -17,6 +20,8 @@ import java.util.function.LongSupplier;
  * <p>An instance is ejected for a few seconds after the first failure. Each further failure doubles
  * the time, up to a minute. A successful call ends the ejection. If all instances of a service are
  * ejected, all are called. Other applications are not affected. Thread-safe.
+ *
+ * <p>While a {@link ConnectionCheck} runs, its instance is avoided too, but is not yet ejected.
  */
 public final class OutlierEjection {
     /** Maximum time for which the load balancer avoids an instance after a failed call. */
@@ -30,6 +35,7 @@ public final class OutlierEjection {
     private final LongSupplier clock;
     private final Map<InstanceAddress, Ejection> ejections = new LinkedHashMap<>();
     private final Map<InstanceAddress, Long> lastAnswers = new LinkedHashMap<>();
+    private final Set<InstanceAddress> checked = new HashSet<>();
 
     /**
      * Creates a tracker of the instances that the load balancer avoids after failed calls.
@@ -52,7 +58,7 @@ public final class OutlierEjection {
      *
      * @return how long the instance is avoided; zero if it is ejected already or ejection is off
      */
-    public synchronized Duration eject(ServiceInstance instance) {
+    synchronized Duration eject(ServiceInstance instance, ConnectionFailure failure) {
         long now = clock.getAsLong();
         InstanceAddress address = InstanceAddress.of(instance);
         Ejection last = ejections.get(address);
@@ -60,7 +66,7 @@ public final class OutlierEjection {
             return Duration.ZERO;
         }
         long nanos = Math.min(last == null ? firstNanos : 2 * last.nanos, MAX_NANOS);
-        putLast(ejections, address, new Ejection(now, nanos));
+        putLast(ejections, address, new Ejection(now, nanos, failure));
         return Duration.ofNanos(nanos);
     }
 
@@ -72,10 +78,33 @@ public final class OutlierEjection {
         return time.toNanos() == firstNanos;
     }
 
-    /** Forgets all failures of an instance after a successful call. */
+    /** Avoids the instance until {@link #endCheck}. Returns false if a check is running already. */
+    synchronized boolean startCheck(InstanceAddress address) {
+        return checked.add(address);
+    }
+
+    synchronized void endCheck(InstanceAddress address) {
+        checked.remove(address);
+    }
+
+    /**
+     * Forgets all failures of an instance after a successful call.
+     *
+     * <p>If the fault may have been this application's, such as its name server, the instances of
+     * the service that have failed in the same way return too. Otherwise the first one that answers
+     * would get all calls.
+     */
     public synchronized void readmit(ServiceInstance instance) {
         InstanceAddress address = InstanceAddress.of(instance);
-        ejections.remove(address);
+        Ejection ended = ejections.remove(address);
+        if (ended != null && ended.failure.mayBeLocal()) {
+            ejections
+                    .entrySet()
+                    .removeIf(
+                            other ->
+                                    other.getKey().service().equals(address.service())
+                                            && other.getValue().failure == ended.failure);
+        }
         putLast(lastAnswers, address, clock.getAsLong());
     }
 
@@ -110,15 +139,18 @@ public final class OutlierEjection {
         return callFailures;
     }
 
-    /** Filters out instances ejected after failed calls, unless that would leave none. */
+    /** Filters out instances that are ejected or being checked, unless that would leave none. */
     synchronized List<ServiceInstance> withoutEjected(List<ServiceInstance> instances) {
-        if (ejections.isEmpty()) {
+        if (firstNanos == 0 || ejections.isEmpty() && checked.isEmpty()) {
             return instances;
         }
+        return without(without(instances, this::isEjected), checked::contains);
+    }
+
+    private static List<ServiceInstance> without(
+            List<ServiceInstance> instances, Predicate<InstanceAddress> isAvoided) {
         List<ServiceInstance> others =
-                instances.stream()
-                        .filter(instance -> !isEjected(InstanceAddress.of(instance)))
-                        .toList();
+                instances.stream().filter(it -> !isAvoided.test(InstanceAddress.of(it))).toList();
         return others.isEmpty() ? instances : others;
     }
 
@@ -135,7 +167,7 @@ public final class OutlierEjection {
         map.put(address, value);
     }
 
-    private record Ejection(long sinceNanos, long nanos) {
+    private record Ejection(long sinceNanos, long nanos, ConnectionFailure failure) {
         boolean isActive(long now) {
             return remainingNanos(now) > 0;
         }

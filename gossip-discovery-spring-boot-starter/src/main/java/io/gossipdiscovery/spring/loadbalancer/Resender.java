@@ -7,50 +7,55 @@ import java.util.Set;
 import java.util.WeakHashMap;
 
 /**
- * Retries a request once on another instance if the client could not connect.
+ * Sends a safe request once more if the client could not connect. Thread-safe.
  *
- * <p>The request was never sent, so the retry is safe for every HTTP method. A request that was
- * sent is never repeated. Thread-safe.
+ * <p>A failed connection does not prove that the request was not sent. A client opens further
+ * connections by itself, for a redirect or for a retry of its own. So other requests are not
+ * repeated.
  */
 public final class Resender {
-    private final Set<Throwable> unsent =
+    /** Methods that change nothing (RFC 9110, section 9.2.1). */
+    private static final Set<String> SAFE_METHODS = Set.of("GET", "HEAD", "OPTIONS");
+
+    private final Set<Throwable> failedConnections =
             Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
     /** An attempt to send a request and receive the response. */
-    public interface Attempt<T, E extends Exception> {
+    interface Attempt<T, E extends Exception> {
         T run() throws E;
     }
 
-    /** Marks the exception as thrown before the request was sent, so that a retry is safe. */
-    void addUnsent(Throwable failure) {
-        unsent.add(failure);
+    static boolean isSafe(String method) {
+        return SAFE_METHODS.contains(method);
+    }
+
+    /** Marks the exception of an attempt that could not connect. */
+    void addFailedConnection(Throwable failure) {
+        failedConnections.add(failure);
     }
 
     /**
-     * Sends a request by running {@code first}. If that attempt could not connect, so that the
-     * request was never sent, runs {@code second} as the only retry.
+     * Runs {@code first}. If that attempt could not connect and the request may be repeated, runs
+     * {@code second}.
+     *
+     * <p>Always removes the mark from the exception. Otherwise an enclosing call, whose filter has
+     * made this one, would be repeated.
      */
-    public <T, E extends Exception> T send(Attempt<T, E> first, Attempt<T, E> second) throws E {
+    <T, E extends Exception> T send(boolean mayRepeat, Attempt<T, E> first, Attempt<T, E> second)
+            throws E {
         try {
             return first.run();
         } catch (Exception e) {
-            if (!unsent.remove(e)) {
+            if (!failedConnections.remove(e) || !mayRepeat) {
                 throw e;
             }
         }
-        try {
-            return second.run();
-        } catch (Exception e) {
-            unsent.remove(e); // keeps an enclosing send() from retrying again
-            throw e;
-        }
+        return send(false, second, second);
     }
 
-    /**
-     * Runs {@code first}, and falls back to {@code second} only if the request could not be sent.
-     * That retry is safe, because no server has received the request.
-     */
-    public <T> Mono<T> send(Mono<T> first, Mono<T> second) {
-        return first.onErrorResume(unsent::remove, e -> second.doOnError(unsent::remove));
+    /** Does the same for an attempt that starts with each subscription. */
+    <T> Mono<T> send(boolean mayRepeat, Mono<T> attempt) {
+        return attempt.onErrorResume(
+                e -> failedConnections.remove(e) && mayRepeat, e -> send(false, attempt));
     }
 }

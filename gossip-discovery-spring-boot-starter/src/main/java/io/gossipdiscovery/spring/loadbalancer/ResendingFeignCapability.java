@@ -2,10 +2,13 @@ package io.gossipdiscovery.spring.loadbalancer;
 
 import feign.Capability;
 import feign.Client;
+import feign.Response;
 
 import org.springframework.aot.hint.annotation.Reflective;
 
-/** Retries Feign requests that could not connect, using the {@link Resender}. */
+import java.io.IOException;
+
+/** Gives Feign the second attempt of the {@link Resender}. */
 public final class ResendingFeignCapability implements Capability {
     private final Resender resender;
 
@@ -16,9 +19,13 @@ public final class ResendingFeignCapability implements Capability {
     @Override
     @Reflective // Feign calls this method by reflection.
     public Client enrich(Client client) {
-        return (request, options) ->
-                resender.send(
-                        () -> client.execute(request, options),
-                        () -> client.execute(request, options));
+        return (request, options) -> {
+            Resender.Attempt<Response, IOException> attempt =
+                    () -> client.execute(request, options);
+            // Feign's default client turns a GET with a body into a POST.
+            boolean mayRepeat =
+                    Resender.isSafe(request.httpMethod().name()) && request.body() == null;
+            return resender.send(mayRepeat, attempt, attempt);
+        };
     }
 }

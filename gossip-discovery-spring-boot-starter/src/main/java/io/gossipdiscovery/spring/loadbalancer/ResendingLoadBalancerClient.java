@@ -1,14 +1,21 @@
 package io.gossipdiscovery.spring.loadbalancer;
 
 import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.HttpRequestLoadBalancerRequest;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerRequest;
-import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.client.loadbalancer.reactive.ReactiveLoadBalancer;
 import org.springframework.cloud.loadbalancer.blocking.client.BlockingLoadBalancerClient;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpRequest;
 
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
 
-/** Retries {@code RestTemplate} and {@code RestClient} requests that could not connect. */
+/**
+ * Gives {@code RestTemplate} and {@code RestClient} the second attempt of the {@link Resender}.
+ * Spring Cloud's own retry chooses its instances itself, and gets none.
+ */
 public final class ResendingLoadBalancerClient extends BlockingLoadBalancerClient {
     private final Resender resender;
 
@@ -19,17 +26,33 @@ public final class ResendingLoadBalancerClient extends BlockingLoadBalancerClien
     }
 
     @Override
-    public <T> T execute(String service, ServiceInstance instance, LoadBalancerRequest<T> request)
-            throws IOException {
-        if (!(request instanceof Request<?> criteria)) {
-            // The application chose this instance explicitly, so do not retry on another.
-            return super.execute(service, instance, request);
+    public <T> T execute(String service, LoadBalancerRequest<T> call) throws IOException {
+        Resender.Attempt<T, IOException> attempt = () -> super.execute(service, call);
+        HttpRequest request =
+                call instanceof HttpRequestLoadBalancerRequest<T> http
+                        ? http.getHttpRequest()
+                        : null;
+        if (request == null
+                || !Resender.isSafe(request.getMethod().name())
+                || request.getHeaders().getContentLength() > 0) {
+            return resender.send(false, attempt, attempt);
         }
+        // The interceptors that follow may change the request in place.
+        HttpHeaders headers = HttpHeaders.copyOf(request.getHeaders());
+        Map<String, Object> attributes = new HashMap<>(request.getAttributes());
         return resender.send(
-                () -> super.execute(service, instance, request),
+                true,
+                attempt,
                 () -> {
-                    ServiceInstance other = choose(service, criteria);
-                    return super.execute(service, other == null ? instance : other, request);
+                    if (!request.getHeaders().equals(headers)) { // they may be read-only
+                        request.getHeaders().clear();
+                        request.getHeaders().addAll(headers);
+                    }
+                    if (!request.getAttributes().equals(attributes)) {
+                        request.getAttributes().clear();
+                        request.getAttributes().putAll(attributes);
+                    }
+                    return attempt.run();
                 });
     }
 }

@@ -1,32 +1,102 @@
 package io.gossipdiscovery.spring.loadbalancer;
 
-import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.web.servlet.function.RouterFunction;
+import io.gossipdiscovery.spring.loadbalancer.GatewayAttempts.First;
+
+import jakarta.servlet.ServletInputStream;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.ServletRequestWrapper;
+import jakarta.servlet.http.HttpServletRequest;
+
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
+import org.springframework.cloud.gateway.server.mvc.common.MvcUtils;
+import org.springframework.cloud.gateway.server.mvc.handler.ProxyExchange;
+import org.springframework.http.HttpHeaders;
 import org.springframework.web.servlet.function.ServerResponse;
-import org.springframework.web.servlet.function.support.RouterFunctionMapping;
 
-/** Retries Spring Cloud Gateway (WebMVC) requests that could not connect, on all routes. */
-public final class ResendingMvcGateway implements SmartInitializingSingleton {
-    private final RouterFunctionMapping routes;
-    private final Resender resender;
+import java.io.IOException;
+import java.net.URI;
 
-    public ResendingMvcGateway(RouterFunctionMapping routes, Resender resender) {
-        this.routes = routes;
-        this.resender = resender;
+/**
+ * Gives Spring Cloud Gateway on WebMVC a second attempt for safe requests without a body. Wraps the
+ * part that sends the request, which runs after all filters.
+ */
+public final class ResendingMvcGateway implements ProxyExchange {
+    private final ProxyExchange sender;
+    private final CallOutcomes outcomes;
+
+    public ResendingMvcGateway(ProxyExchange sender, CallOutcomes outcomes) {
+        this.sender = sender;
+        this.outcomes = outcomes;
     }
 
     @Override
-    @SuppressWarnings("unchecked")
-    public void afterSingletonsInstantiated() {
-        RouterFunction<ServerResponse> all =
-                (RouterFunction<ServerResponse>) routes.getRouterFunction();
-        if (all != null) {
-            routes.setRouterFunction(
-                    all.filter(
-                            (request, next) ->
-                                    resender.send(
-                                            () -> next.handle(request),
-                                            () -> next.handle(request))));
+    public ServerResponse exchange(Request request) {
+        URI url = request.getUri();
+        if (url == null
+                || !Resender.isSafe(request.getMethod().name())
+                || mayHaveBody(request.getServerRequest().servletRequest())) {
+            return sender.exchange(request);
+        }
+        First first = GatewayAttempts.first(request.getServerRequest().attributes(), url);
+        try {
+            return sender.exchange(request);
+        } catch (RuntimeException e) {
+            if (first == null || !first.mayGoElsewhere(e, request.getHeaders())) {
+                throw e;
+            }
+            // The load balancer's filter would give the first instance the outcome of the second.
+            first.markAsReported();
+            outcomes.report(first.instance(), first.request(), e);
+        }
+        return resend(request, url, first);
+    }
+
+    private ServerResponse resend(Request request, URI firstUrl, First first) {
+        LoadBalancerClient balancer =
+                first.loadBalancers().getInstance(first.service(), LoadBalancerClient.class);
+        ServiceInstance next =
+                first.next(
+                        balancer == null
+                                ? null
+                                : balancer.choose(first.service(), first.request()));
+        URI url = GatewayAttempts.urlAt(next, firstUrl);
+        MvcUtils.setRequestUrl(request.getServerRequest(), url);
+        RequestBuilder second =
+                sender.request(request.getServerRequest())
+                        .method(request.getMethod())
+                        .uri(url)
+                        .headers(request.getHeaders());
+        request.getResponseConsumers().forEach(second::responseConsumer);
+        try {
+            ServerResponse response = sender.exchange(second.build());
+            outcomes.report(next, first.request(), null);
+            return response;
+        } catch (RuntimeException e) {
+            outcomes.report(next, first.request(), e);
+            throw e;
+        }
+    }
+
+    /** A body is a stream, of which the first attempt may use up a part. */
+    private static boolean mayHaveBody(HttpServletRequest request) {
+        try {
+            ServletInputStream body = request.getInputStream();
+            if (body.isFinished()) {
+                return false;
+            }
+            // Some servers report the end only after a read. Then the headers tell, unless a
+            // filter has replaced the body, or HTTP/2 sends one without announcing it.
+            ServletRequest original = request;
+            while (original instanceof ServletRequestWrapper wrapper) {
+                original = wrapper.getRequest();
+            }
+            return body != original.getInputStream()
+                    || !original.getProtocol().startsWith("HTTP/1")
+                    || original.getContentLengthLong() > 0
+                    || request.getHeader(HttpHeaders.TRANSFER_ENCODING) != null;
+        } catch (IOException | IllegalStateException e) {
+            return true;
         }
     }
 }

@@ -4,6 +4,7 @@ import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.reactive.LoadBalancerClientRequestTransformer;
 import org.springframework.cloud.client.loadbalancer.reactive.ReactiveLoadBalancer;
 import org.springframework.cloud.client.loadbalancer.reactive.ReactorLoadBalancerExchangeFilterFunction;
+import org.springframework.web.reactive.function.BodyInserters;
 import org.springframework.web.reactive.function.client.ClientRequest;
 import org.springframework.web.reactive.function.client.ClientResponse;
 import org.springframework.web.reactive.function.client.ExchangeFunction;
@@ -12,7 +13,7 @@ import reactor.core.publisher.Mono;
 
 import java.util.List;
 
-/** Retries {@code WebClient} requests that could not connect, using the {@link Resender}. */
+/** Gives {@code WebClient} the second attempt of the {@link Resender}. */
 public final class ResendingWebClientFilter extends ReactorLoadBalancerExchangeFilterFunction {
     private final Resender resender;
 
@@ -26,7 +27,9 @@ public final class ResendingWebClientFilter extends ReactorLoadBalancerExchangeF
 
     @Override
     public Mono<ClientResponse> filter(ClientRequest request, ExchangeFunction next) {
-        Mono<ClientResponse> attempt = Mono.defer(() -> super.filter(request, next));
-        return resender.send(attempt, attempt);
+        // A body may be a stream that can be read only once.
+        boolean mayRepeat =
+                Resender.isSafe(request.method().name()) && request.body() == BodyInserters.empty();
+        return resender.send(mayRepeat, Mono.defer(() -> super.filter(request, next)));
     }
 }

@@ -5,10 +5,10 @@
  *   <li>Dead and stopping instances: the discovery client does not return them, and {@code
  *       LoadBalancerDefaults} turns off the cache, which could still return them.
  *   <li>Failing instances: {@code CallOutcomes} receives the result of each call, {@code
- *       OutlierEjection} remembers the failures, and {@code CallableInstances} leaves these
- *       instances out.
- *   <li>Requests that could not be sent: {@code Resender} sends them to another instance. There is
- *       one small class for each kind of client that uses it.
+ *       ConnectionCheck} confirms a failure, {@code OutlierEjection} remembers it, and {@code
+ *       CallableInstances} leaves these instances out.
+ *   <li>Safe requests that could not connect go to another instance. The {@code Resending} classes
+ *       do that: for clients with {@code Resender}, for gateways with {@code GatewayAttempts}.
  * </ul>
  */
 @NullMarked

@@ -214,8 +214,8 @@ public record GossipDiscoveryProperties(
      *
      * @param ejectionTime How long the load balancer ignores an instance after a call could not
      *     connect to it. Each further failure doubles the time, up to 1 minute. 0 turns this off.
-     * @param resend Whether a request is sent to another instance, once, if no connection to the
-     *     first one was possible.
+     * @param resend Whether a GET, HEAD or OPTIONS request is sent to another instance, once, if
+     *     the client could not connect.
      */
     public record LoadBalancer(
             @DefaultValue("5s") Duration ejectionTime, @DefaultValue("true") boolean resend) {}

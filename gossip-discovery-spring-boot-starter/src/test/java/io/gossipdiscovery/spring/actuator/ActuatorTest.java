@@ -30,7 +30,7 @@ import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.client.RestClient;
 
-import java.net.ConnectException;
+import java.io.EOFException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -199,7 +199,7 @@ class ActuatorTest {
     void theEndpointExplainsWhyAnInstanceIsEjected() {
         ServiceInstance called = shop.getBean(DiscoveryClient.class).getInstances("stock").get(0);
         CallOutcomes outcomes = shop.getBean(CallOutcomes.class);
-        outcomes.onComplete(outcome(Status.FAILED, new ConnectException("refused"), called));
+        outcomes.onComplete(outcome(Status.FAILED, new EOFException(), called));
 
         String json = get(shop, "gossip");
         assertThat(JsonPath.<Map<String, Object>>read(json, "$.services.stock[0]"))
@@ -208,9 +208,9 @@ class ActuatorTest {
                 .extractingByKey("ejection", MAP)
                 .containsOnlyKeys("since", "until", "failures", "reason")
                 .containsEntry("failures", 1)
-                .containsEntry("reason", "REFUSED");
+                .containsEntry("reason", "BROKEN");
         assertThat(JsonPath.<List<String>>read(json, "$.events[?(@.kind == 'EJECTED')].reason"))
-                .containsExactly("REFUSED");
+                .containsExactly("BROKEN");
         assertThat(
                         JsonPath.<Map<String, Object>>read(
                                 get(shop, "gossip/" + called.getInstanceId()), "$.calls"))

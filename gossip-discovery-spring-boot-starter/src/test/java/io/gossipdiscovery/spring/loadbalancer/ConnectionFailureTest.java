@@ -3,6 +3,8 @@ package io.gossipdiscovery.spring.loadbalancer;
 import static io.gossipdiscovery.spring.loadbalancer.ConnectionFailure.BROKEN;
 import static io.gossipdiscovery.spring.loadbalancer.ConnectionFailure.REFUSED;
 import static io.gossipdiscovery.spring.loadbalancer.ConnectionFailure.TIMED_OUT;
+import static io.gossipdiscovery.spring.loadbalancer.ConnectionFailure.TLS;
+import static io.gossipdiscovery.spring.loadbalancer.ConnectionFailure.UNKNOWN_HOST;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
@@ -37,6 +39,9 @@ import java.nio.channels.AsynchronousCloseException;
 import java.nio.channels.ClosedChannelException;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
+
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLHandshakeException;
 
 /** Which exceptions show that the connection to an instance failed. */
 class ConnectionFailureTest {
@@ -84,6 +89,9 @@ class ConnectionFailureTest {
                         new IOException(
                                 "HTTP/1.1 header parser received no bytes", new EOFException()),
                         BROKEN),
+                arguments(new UnknownHostException("cart"), UNKNOWN_HOST),
+                arguments(new SSLHandshakeException("No name matches"), TLS),
+                arguments(new SSLException("Connection reset"), BROKEN),
                 arguments(new ClosedChannelException(), BROKEN),
                 arguments(new PrematureCloseException(), BROKEN));
     }
@@ -112,7 +120,6 @@ class ConnectionFailureTest {
                 new SocketException("Too many open files"),
                 new SocketException("Socket closed"),
                 new AsynchronousCloseException(),
-                new UnknownHostException("cart"),
                 new IllegalStateException("closed", refused),
                 // Requests to other servers during the call.
                 blocking("http://127.0.0.1:9090/token", refused),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
@@ -46,6 +47,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+
+import javax.net.ssl.SSLHandshakeException;
 
 /** How many calls fail when an instance stops without notice. */
 class FailedCallsTest {
@@ -103,23 +106,7 @@ class FailedCallsTest {
         providers.get(0).stopServing();
 
         assertThat(failedOf(resending, caller)).isZero();
-        assertThat(isEjected(resending, 0)).isTrue();
-    }
-
-    @Test
-    void aPostWhoseConnectionIsRefusedIsSentToAnotherInstance() {
-        providers.get(0).stopServing();
-
-        RestClient client = resending.getBean(RestClient.Builder.class).build();
-        for (int i = 0; i < 4; i++) {
-            String answer =
-                    client.post()
-                            .uri("http://" + service + "/")
-                            .body("order")
-                            .retrieve()
-                            .body(String.class);
-            assertThat(answer).isEqualTo(providers.get(1).instance.id());
-        }
+        awaitEjected(resending, 0);
     }
 
     @ParameterizedTest
@@ -130,7 +117,7 @@ class FailedCallsTest {
         providers.get(0).stopServing();
 
         assertThat(failedOf(once, caller)).isEqualTo(1);
-        assertThat(isEjected(once, 0)).isTrue();
+        awaitEjected(once, 0);
     }
 
     @ParameterizedTest
@@ -141,7 +128,7 @@ class FailedCallsTest {
         providers.get(0).stopServing();
 
         assertThat(failedOf(retrying, caller)).isZero();
-        assertThat(isEjected(retrying, 0)).isTrue();
+        awaitEjected(retrying, 0);
     }
 
     @ParameterizedTest
@@ -235,8 +222,8 @@ class FailedCallsTest {
         providers.forEach(Provider::stopServing);
 
         assertThat(failedOf(once, Caller.REST_TEMPLATE)).isEqualTo(CALLS);
-        assertThat(isEjected(once, 0)).isTrue();
-        assertThat(isEjected(once, 1)).isTrue();
+        awaitEjected(once, 0);
+        awaitEjected(once, 1);
     }
 
     @Test
@@ -255,6 +242,7 @@ class FailedCallsTest {
     @Test
     void aSlowCallerDoesNotEjectAnInstanceThatAnswersOtherCalls() {
         LoadBalancerClient client = once.getBean(LoadBalancerClient.class);
+        providers.get(0).stopServing(); // a check would fail
 
         assertThatThrownBy(
                         () ->
@@ -267,23 +255,37 @@ class FailedCallsTest {
                                         }))
                 .isInstanceOf(SocketTimeoutException.class);
 
-        assertThat(isEjected(once, 0)).isFalse();
+        assertThat(once.getBean(OutlierEjection.class).withoutEjected(listed(once))).hasSize(2);
     }
 
     @Test
-    void anInstanceThatDoesNotAcceptConnectionsIsEjectedButNotReported() {
-        Provider provider = providers.get(0);
-        Instance refusing = Instance.of(service, "refusing", "127.0.0.1", 1);
-        provider.node.discovery().register(refusing);
+    void anInstanceThatDoesNotAcceptConnectionsIsEjectedButNotReported() throws IOException {
+        GossipDiscovery owner = providers.get(0).node.discovery();
+        try (FullBacklog server = new FullBacklog()) {
+            Instance busy = Instance.of(service, "busy", "127.0.0.1", server.port());
+            Instance refusing = Instance.of(service, "refusing", "127.0.0.1", 1);
+            owner.replace(List.of(), List.of(busy, refusing));
+            awaitListed(once, 4);
+
+            fail(busy, new SocketTimeoutException("Connect timed out"));
+            await().atMost(LIMIT).until(() -> once.getBean(OutlierEjection.class).isEjected(busy));
+            fail(refusing, new ConnectException("Connection refused"));
+
+            await().atMost(LIMIT).until(() -> !owner.unreachableInstances().isEmpty());
+            assertThat(owner.unreachableInstances()).containsExactly(refusing);
+        }
+    }
+
+    @Test
+    void anInstanceIsToldIfItsTlsFails() {
+        GossipDiscovery owner = providers.get(0).node.discovery();
+        Instance secure = Instance.of(service, "secure", "127.0.0.1", 1).withSecure(true);
+        owner.register(secure);
         awaitListed(once, 3);
 
-        fail(provider.instance, new SocketTimeoutException("Connect timed out"));
-        fail(refusing, new ConnectException("Connection refused"));
+        fail(secure, new SSLHandshakeException("No name matches"));
 
-        assertThat(isEjected(once, 0)).isTrue();
-        await().atMost(LIMIT)
-                .until(() -> !provider.node.discovery().unreachableInstances().isEmpty());
-        assertThat(provider.node.discovery().unreachableInstances()).containsExactly(refusing);
+        await().atMost(LIMIT).until(() -> owner.unreachableInstances().contains(secure));
     }
 
     /** Lets a call to an instance fail. */
@@ -310,6 +312,10 @@ class FailedCallsTest {
 
     private void awaitListed(ConfigurableApplicationContext context, int count) {
         await().atMost(LIMIT).until(() -> listed(context).size() == count);
+    }
+
+    private void awaitEjected(ConfigurableApplicationContext context, int provider) {
+        await().atMost(LIMIT).until(() -> isEjected(context, provider));
     }
 
     private boolean isEjected(ConfigurableApplicationContext context, int provider) {

@@ -127,6 +127,7 @@ class LoadBalancerModesTest {
                         .filter(provider -> provider.instance.id().equals(id))
                         .findFirst()
                         .orElseThrow();
+        called.stopServing();
         ServiceInstance instance = new GossipServiceInstance(called.instance);
         context.getBean(CallOutcomes.class)
                 .onComplete(

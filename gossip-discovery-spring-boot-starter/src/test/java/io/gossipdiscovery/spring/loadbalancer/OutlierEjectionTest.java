@@ -1,5 +1,8 @@
 package io.gossipdiscovery.spring.loadbalancer;
 
+import static io.gossipdiscovery.spring.loadbalancer.ConnectionFailure.REFUSED;
+import static io.gossipdiscovery.spring.loadbalancer.ConnectionFailure.UNKNOWN_HOST;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.model.Instance;
@@ -27,7 +30,7 @@ class OutlierEjectionTest {
 
     @Test
     void aFailedInstanceIsEjectedForTheFirstTime() {
-        assertThat(ejection.eject(first)).isEqualTo(FIRST);
+        assertThat(ejection.eject(first, REFUSED)).isEqualTo(FIRST);
 
         pass(FIRST.minusNanos(1));
         assertThat(ejection.withoutEjected(both)).containsExactly(second);
@@ -39,17 +42,17 @@ class OutlierEjectionTest {
     void eachFurtherFailureDoublesTheTimeUpToTheMaximum() {
         for (int seconds : new int[] {5, 10, 20, 40, 60, 60}) {
             Duration time = Duration.ofSeconds(seconds);
-            assertThat(ejection.eject(first)).isEqualTo(time);
+            assertThat(ejection.eject(first, REFUSED)).isEqualTo(time);
             pass(time);
         }
     }
 
     @Test
     void failuresOfAnEjectedInstanceCountOnce() {
-        ejection.eject(first);
+        ejection.eject(first, REFUSED);
         pass(FIRST.minusNanos(1));
 
-        assertThat(ejection.eject(first)).isZero();
+        assertThat(ejection.eject(first, REFUSED)).isZero();
 
         pass(Duration.ofNanos(1));
         assertThat(ejection.withoutEjected(both)).isEqualTo(both);
@@ -57,12 +60,12 @@ class OutlierEjectionTest {
 
     @Test
     void aSuccessfulCallEndsTheEjectionAndResetsTheTime() {
-        ejection.eject(first);
+        ejection.eject(first, REFUSED);
 
         ejection.readmit(first);
 
         assertThat(ejection.withoutEjected(both)).isEqualTo(both);
-        assertThat(ejection.eject(first)).isEqualTo(FIRST);
+        assertThat(ejection.eject(first, REFUSED)).isEqualTo(FIRST);
     }
 
     @Test
@@ -80,17 +83,17 @@ class OutlierEjectionTest {
 
     @Test
     void ifAllInstancesAreEjectedAllAreReturned() {
-        ejection.eject(first);
+        ejection.eject(first, REFUSED);
 
         assertThat(ejection.withoutEjected(List.of(first))).containsExactly(first);
-        ejection.eject(second);
+        ejection.eject(second, REFUSED);
         assertThat(ejection.withoutEjected(both)).isEqualTo(both);
     }
 
     @Test
     void anInstanceIsRecognisedByServiceAndAddress() {
-        ejection.eject(new DefaultServiceInstance("", "CART", "127.0.0.1", 8001, true));
-        ejection.eject(new DefaultServiceInstance("", "cart", "[::1]", 8003, false));
+        ejection.eject(new DefaultServiceInstance("", "CART", "127.0.0.1", 8001, true), REFUSED);
+        ejection.eject(new DefaultServiceInstance("", "cart", "[::1]", 8003, false), REFUSED);
 
         assertThat(ejection.withoutEjected(both)).containsExactly(second);
         assertThat(ejection.isEjected(Instance.of("cart", "cart-1", "127.0.0.1", 8001))).isTrue();
@@ -102,17 +105,39 @@ class OutlierEjectionTest {
     void aFirstTimeOfZeroEjectsNothing() {
         OutlierEjection off = new OutlierEjection(Duration.ZERO, () -> now);
 
-        assertThat(off.eject(first)).isZero();
+        assertThat(off.eject(first, REFUSED)).isZero();
         assertThat(off.withoutEjected(both)).isEqualTo(both);
     }
 
     @Test
     void theInstanceThatFailedLongestAgoIsForgottenFirst() {
         for (int i = 0; i <= OutlierEjection.MAX_INSTANCES; i++) {
-            ejection.eject(cart(i));
+            ejection.eject(cart(i), REFUSED);
         }
 
         assertThat(ejection.withoutEjected(List.of(cart(0), cart(1)))).containsExactly(cart(0));
+    }
+
+    @Test
+    void afterAFaultOfTheCallerTheFirstInstanceThatAnswersDoesNotGetAllCalls() {
+        ejection.eject(first, UNKNOWN_HOST);
+        ejection.eject(second, UNKNOWN_HOST);
+        ejection.eject(cart(3), REFUSED);
+
+        ejection.readmit(first);
+
+        assertThat(ejection.withoutEjected(List.of(first, second, cart(3)))).isEqualTo(both);
+    }
+
+    @Test
+    void anInstanceThatIsBeingCheckedIsAvoidedUnlessTheOthersAreEjected() {
+        assertThat(ejection.startCheck(InstanceAddress.of(first))).isTrue();
+        assertThat(ejection.startCheck(InstanceAddress.of(first))).isFalse();
+        assertThat(ejection.withoutEjected(both)).containsExactly(second);
+
+        ejection.eject(second, REFUSED);
+
+        assertThat(ejection.withoutEjected(both)).containsExactly(first);
     }
 
     private void pass(Duration time) {

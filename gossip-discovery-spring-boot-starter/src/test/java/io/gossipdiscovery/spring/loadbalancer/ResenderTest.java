@@ -15,17 +15,18 @@ import java.net.ConnectException;
 class ResenderTest {
     private final Resender resender = new Resender();
     private int attempts;
+    private boolean mayRepeat = true;
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void anUnsentRequestIsSentAgain(boolean reactive) {
+    void aSafeRequestThatCouldNotConnectIsSentAgain(boolean reactive) {
         assertThat(send(reactive, 1, true)).isEqualTo("answer");
         assertThat(attempts).isEqualTo(2);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aSentRequestIsNeverSentAgain(boolean reactive) {
+    void afterAnotherFailureItIsNotSentAgain(boolean reactive) {
         assertThatThrownBy(() -> send(reactive, 1, false)).hasRootCauseMessage("attempt 1");
         assertThat(attempts).isEqualTo(1);
     }
@@ -41,28 +42,46 @@ class ResenderTest {
     @Test
     void nestedCallsMakeTwoAttemptsTogether() {
         assertThatThrownBy(
-                        () -> resender.send(() -> send(false, 9, true), () -> send(false, 9, true)))
+                        () ->
+                                resender.send(
+                                        true,
+                                        () -> send(false, 9, true),
+                                        () -> send(false, 9, true)))
                 .hasRootCauseMessage("attempt 2");
         assertThat(attempts).isEqualTo(2);
     }
 
-    private String send(boolean reactive, int failures, boolean unsent) {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anUnsafeRequestIsNotRepeatedByAnEnclosingSafeOne(boolean reactive) {
+        mayRepeat = false;
+        Resender.Attempt<String, RuntimeException> inner = () -> send(reactive, 1, true);
+
+        assertThatThrownBy(() -> resender.send(true, inner, inner))
+                .hasRootCauseMessage("attempt 1");
+        assertThat(attempts).isEqualTo(1);
+    }
+
+    private String send(boolean reactive, int failures, boolean cannotConnect) {
         if (!reactive) {
-            return resender.send(() -> attempt(failures, unsent), () -> attempt(failures, unsent));
+            return resender.send(
+                    mayRepeat,
+                    () -> attempt(failures, cannotConnect),
+                    () -> attempt(failures, cannotConnect));
         }
-        Mono<String> attempt = Mono.fromSupplier(() -> attempt(failures, unsent));
-        return resender.send(attempt, attempt).blockOptional().orElseThrow();
+        Mono<String> attempt = Mono.fromSupplier(() -> attempt(failures, cannotConnect));
+        return resender.send(mayRepeat, attempt).blockOptional().orElseThrow();
     }
 
     /** Fails so many times, then returns an answer. */
-    private String attempt(int failures, boolean unsent) {
+    private String attempt(int failures, boolean cannotConnect) {
         if (++attempts > failures) {
             return "answer";
         }
         RuntimeException failure =
                 new IllegalStateException(new ConnectException("attempt " + attempts));
-        if (unsent) {
-            resender.addUnsent(failure);
+        if (cannotConnect) {
+            resender.addFailedConnection(failure);
         }
         throw failure;
     }

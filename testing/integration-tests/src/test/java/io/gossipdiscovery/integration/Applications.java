@@ -27,6 +27,7 @@ final class Applications implements AutoCloseable {
                     "gossip.discovery.shutdown.drain=50ms",
                     "eureka.client.enabled=false",
                     "spring.cloud.gateway.server.webflux.enabled=false",
+                    "spring.cloud.loadbalancer.retry.enabled=false",
                     "spring.main.banner-mode=off",
                     "logging.level.root=warn");
 

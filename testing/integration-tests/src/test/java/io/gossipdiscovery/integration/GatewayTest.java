@@ -95,7 +95,7 @@ class GatewayTest {
     }
 
     @Test
-    void noRequestIsLostBecauseOfAnInstanceWithAWrongPort() throws Exception {
+    void noGetIsLostBecauseOfAnInstanceWithAWrongPort() throws Exception {
         ConfigurableApplicationContext mvcGateway =
                 applications.start("mvc-gateway", MvcGateway.class);
         List<ConfigurableApplicationContext> gateways = List.of(gateway, mvcGateway);
@@ -110,9 +110,7 @@ class GatewayTest {
             DiscoveryClient discovery = each.getBean(DiscoveryClient.class);
             await().atMost(LIMIT).until(() -> discovery.getInstances("prices").size() == 2);
             for (int i = 0; i < CALLS; i++) {
-                HttpResponse<String> answer =
-                        Http.post(Applications.port(each), "/prices/echo", "order " + i);
-                assertThat(answer.body()).as(each.getId()).isEqualTo("order " + i);
+                assertThat(get(each, "prices").statusCode()).as(each.getId()).isEqualTo(200);
             }
         }
     }

@@ -39,6 +39,22 @@ final class Http {
                 BodyHandlers.ofString());
     }
 
+    /** Returns the status of the response. An empty body means none. */
+    static int send(String port, String path, String method, String body)
+            throws IOException, InterruptedException {
+        HttpRequest request =
+                request(port, path)
+                        .version(HttpClient.Version.HTTP_1_1)
+                        .header("Content-Type", "text/plain")
+                        .method(
+                                method,
+                                body.isEmpty()
+                                        ? BodyPublishers.noBody()
+                                        : BodyPublishers.ofString(body))
+                        .build();
+        return CLIENT.send(request, BodyHandlers.discarding()).statusCode();
+    }
+
     private static HttpRequest.Builder request(String port, String path) {
         return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
                 .header("Accept", "application/json")

@@ -1,0 +1,188 @@
+package io.gossipdiscovery.integration;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.BufferedReader;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.InterruptedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import javax.net.ServerSocketFactory;
+
+/** An HTTP/1.1 server that records each request as it arrives, and can fail in several ways. */
+final class Backend implements AutoCloseable {
+    private static final int TLS_HANDSHAKE = 0x16;
+
+    /** Headers that depend on the ports, or on how the body is divided. */
+    private static final String VARYING = "(host|content-length|transfer-encoding):.*";
+
+    final List<Arrival> arrivals = new CopyOnWriteArrayList<>();
+
+    /** Counts the clients that began with TLS, although this server has none. */
+    final AtomicInteger handshakes = new AtomicInteger();
+
+    private final ServerSocketFactory sockets;
+    private volatile ServerSocket server;
+    private final Socket refusing = new Socket();
+    private final List<Socket> connections = new CopyOnWriteArrayList<>();
+    private volatile String status = "200 OK";
+    private volatile boolean dies;
+    private volatile Thread acceptor;
+
+    /** A request. Its headers are sorted and in lower case. */
+    record Arrival(String line, List<String> headers, String body) {}
+
+    private Backend(ServerSocketFactory sockets) throws IOException {
+        this.sockets = sockets;
+        refusing.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        server = listen(0);
+    }
+
+    static Backend plain() throws IOException {
+        return new Backend(ServerSocketFactory.getDefault());
+    }
+
+    static Backend with(Certificate certificate) throws IOException {
+        return new Backend(certificate.server().getServerSocketFactory());
+    }
+
+    int port() {
+        return server.getLocalPort();
+    }
+
+    /** Returns a port that refuses connections, and that no other program can take. */
+    int refusingPort() {
+        return refusing.getLocalPort();
+    }
+
+    void redirectTo(String url) {
+        status = "303 See Other\r\nLocation: " + url;
+    }
+
+    /** Closes all sockets after the next request has arrived, without an answer. */
+    void dieBeforeTheAnswer() {
+        dies = true;
+    }
+
+    /** Listens on the same port again, if it has died. */
+    void restart() throws IOException {
+        if (server.isClosed()) {
+            server = listen(port());
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        refusing.close();
+        die();
+    }
+
+    private ServerSocket listen(int port) throws IOException {
+        ServerSocket socket = sockets.createServerSocket(port, 0, InetAddress.getLoopbackAddress());
+        acceptor = new Thread(() -> accept(socket));
+        acceptor.start();
+        return socket;
+    }
+
+    private void die() throws IOException {
+        server.close();
+        try {
+            acceptor.join(); // until then, the port still accepts connections
+        } catch (InterruptedException e) {
+            throw new InterruptedIOException();
+        }
+        for (Socket connection : connections) {
+            connection.close();
+        }
+    }
+
+    private void accept(ServerSocket socket) {
+        try {
+            while (true) {
+                Socket connection = socket.accept();
+                connections.add(connection);
+                new Thread(() -> serve(connection)).start();
+            }
+        } catch (IOException closed) {
+            // The server has stopped.
+        }
+    }
+
+    private void serve(Socket connection) {
+        try (connection) {
+            BufferedReader in =
+                    new BufferedReader(
+                            new InputStreamReader(connection.getInputStream(), ISO_8859_1));
+            int first;
+            while ((first = in.read()) >= 0) {
+                if (first == TLS_HANDSHAKE) {
+                    handshakes.incrementAndGet();
+                    answer(connection, "400 Bad Request"); // as Tomcat does
+                    return;
+                }
+                arrivals.add(read((char) first + line(in), in));
+                if (dies) {
+                    die();
+                }
+                answer(connection, status);
+            }
+        } catch (IOException closed) {
+            // The client has gone, or this server has stopped.
+        }
+    }
+
+    private static void answer(Socket connection, String status) throws IOException {
+        String answer = "HTTP/1.1 " + status + "\r\nContent-Length: 0\r\n\r\n";
+        connection.getOutputStream().write(answer.getBytes(ISO_8859_1));
+    }
+
+    private static Arrival read(String requestLine, BufferedReader in) throws IOException {
+        List<String> headers = new ArrayList<>();
+        for (String line = line(in); !line.isEmpty(); line = line(in)) {
+            headers.add(line.toLowerCase(Locale.ROOT));
+        }
+        StringBuilder body = new StringBuilder();
+        for (String header : headers) {
+            if (header.startsWith("content-length: ")) {
+                copy(in, Integer.parseInt(header.split(" ")[1]), body);
+            } else if (header.equals("transfer-encoding: chunked")) {
+                int length;
+                do {
+                    length = Integer.parseInt(line(in), 16);
+                    copy(in, length, body);
+                    line(in);
+                } while (length > 0);
+            }
+        }
+        headers.removeIf(header -> header.matches(VARYING));
+        return new Arrival(requestLine, headers.stream().sorted().toList(), body.toString());
+    }
+
+    private static void copy(BufferedReader in, int length, StringBuilder to) throws IOException {
+        for (int i = 0; i < length; i++) {
+            int next = in.read();
+            if (next < 0) {
+                throw new EOFException();
+            }
+            to.append((char) next);
+        }
+    }
+
+    private static String line(BufferedReader in) throws IOException {
+        String line = in.readLine();
+        if (line == null) {
+            throw new EOFException();
+        }
+        return line;
+    }
+}

@@ -1,0 +1,169 @@
+package io.gossipdiscovery.integration;
+
+import static io.gossipdiscovery.integration.Callers.SERVICE;
+
+import io.netty.resolver.DefaultAddressResolverGroup;
+
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.ssl.SslBundleRegistrar;
+import org.springframework.cloud.client.loadbalancer.LoadBalanced;
+import org.springframework.cloud.gateway.config.HttpClientCustomizer;
+import org.springframework.cloud.gateway.filter.GatewayFilter;
+import org.springframework.cloud.gateway.filter.GlobalFilter;
+import org.springframework.cloud.gateway.filter.factory.rewrite.RewriteFunction;
+import org.springframework.cloud.gateway.route.RouteLocator;
+import org.springframework.cloud.gateway.route.builder.RouteLocatorBuilder;
+import org.springframework.cloud.gateway.server.mvc.filter.BeforeFilterFunctions;
+import org.springframework.cloud.gateway.server.mvc.filter.LoadBalancerFilterFunctions;
+import org.springframework.cloud.gateway.server.mvc.handler.GatewayRouterFunctions;
+import org.springframework.cloud.gateway.server.mvc.handler.HandlerFunctions;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Primary;
+import org.springframework.http.client.ClientHttpRequestFactory;
+import org.springframework.web.client.RestClient;
+import org.springframework.web.client.RestTemplate;
+import org.springframework.web.reactive.function.client.WebClient;
+import org.springframework.web.servlet.function.RequestPredicates;
+import org.springframework.web.servlet.function.RouterFunction;
+import org.springframework.web.servlet.function.ServerRequest;
+import org.springframework.web.servlet.function.ServerResponse;
+
+import reactor.core.publisher.Mono;
+import reactor.netty.http.client.HttpClient;
+
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+
+/** The two applications of {@link Callers}. */
+final class CallerApplications {
+    private CallerApplications() {}
+
+    /** Netty's own resolver would ask a name server. */
+    static HttpClient withHostsFile(HttpClient client) {
+        return client.resolver(DefaultAddressResolverGroup.INSTANCE);
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    static class Common {
+        @Bean
+        AtomicInteger filterRuns() {
+            return new AtomicInteger();
+        }
+
+        @Bean
+        SslBundleRegistrar trust() {
+            return bundles -> bundles.registerBundle("trusted", Certificate.trusted());
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @Import(Common.class)
+    static class Servlet {
+        /** What the gateway sends the next request with. */
+        volatile ClientHttpRequestFactory library;
+
+        @Bean
+        @LoadBalanced
+        RestClient.Builder balanced() {
+            return RestClient.builder();
+        }
+
+        @Bean
+        @Primary
+        RestClient.Builder ofTheGateway() {
+            return RestClient.builder()
+                    .requestFactory((uri, method) -> library.createRequest(uri, method));
+        }
+
+        @Bean
+        @LoadBalanced
+        @SuppressWarnings("removal")
+        RestTemplate restTemplate() {
+            return new RestTemplate();
+        }
+
+        @Bean
+        @LoadBalanced
+        WebClient.Builder webClientBuilder() {
+            return WebClient.builder();
+        }
+
+        @Bean
+        RouterFunction<ServerResponse> routes(AtomicInteger runs) {
+            Function<ServerRequest, ServerRequest> count =
+                    request -> {
+                        runs.incrementAndGet();
+                        return request;
+                    };
+            Function<ServerRequest, ServerRequest> modify =
+                    BeforeFilterFunctions.modifyRequestBody(
+                            String.class,
+                            String.class,
+                            null,
+                            (request, body) -> body.replace("0", "zero"));
+            return GatewayRouterFunctions.route(SERVICE)
+                    .route(RequestPredicates.path("/http/**"), HandlerFunctions.http())
+                    .before(count)
+                    .before(it -> it.path().endsWith("/modify") ? modify.apply(it) : it)
+                    .filter(LoadBalancerFilterFunctions.lb(SERVICE))
+                    .before(count)
+                    .build();
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @Import(Common.class)
+    static class Reactive {
+        @Bean
+        RouteLocator routes(RouteLocatorBuilder builder, AtomicInteger runs) {
+            GatewayFilter count = lastFilter(runs)::filter;
+            RewriteFunction<String, String> modify =
+                    (exchange, body) -> Mono.justOrEmpty(body).map(text -> text + "!");
+            RouteLocatorBuilder.Builder routes = builder.routes();
+            Map.of(
+                            "/http",
+                            "lb://" + SERVICE,
+                            "/https",
+                            "lb:https://" + SERVICE,
+                            "/wss",
+                            "lb:wss://" + SERVICE)
+                    .forEach(
+                            (path, uri) -> {
+                                routes.route(
+                                        r -> r.path(path).filters(f -> f.filter(count)).uri(uri));
+                                routes.route(
+                                        r ->
+                                                r.path(path + "/modify")
+                                                        .filters(
+                                                                f ->
+                                                                        f.filter(count)
+                                                                                .modifyRequestBody(
+                                                                                        String
+                                                                                                .class,
+                                                                                        String
+                                                                                                .class,
+                                                                                        modify))
+                                                        .uri(uri));
+                            });
+            return routes.build();
+        }
+
+        /** Has no order, so it runs after the load balancer. */
+        @Bean
+        GlobalFilter lastFilter(AtomicInteger runs) {
+            return (exchange, chain) -> {
+                runs.incrementAndGet();
+                return chain.filter(exchange);
+            };
+        }
+
+        @Bean
+        HttpClientCustomizer hostsFile() {
+            return CallerApplications::withHostsFile;
+        }
+    }
+}

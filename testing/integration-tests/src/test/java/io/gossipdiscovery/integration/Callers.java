@@ -1,0 +1,254 @@
+package io.gossipdiscovery.integration;
+
+import static io.gossipdiscovery.integration.Http.LIMIT;
+
+import feign.Capability;
+import feign.Client;
+import feign.DefaultClient;
+import feign.Request;
+import feign.Response;
+import feign.hc5.ApacheHttp5Client;
+
+import io.gossipdiscovery.integration.CallerApplications.Reactive;
+import io.gossipdiscovery.integration.CallerApplications.Servlet;
+
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.http.client.ClientHttpRequestFactoryBuilder;
+import org.springframework.boot.http.client.HttpClientSettings;
+import org.springframework.boot.http.client.HttpComponentsHttpClientBuilder;
+import org.springframework.boot.http.client.reactive.ClientHttpConnectorBuilder;
+import org.springframework.cloud.client.loadbalancer.LoadBalancedRetryFactory;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
+import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
+import org.springframework.cloud.openfeign.loadbalancer.FeignBlockingLoadBalancerClient;
+import org.springframework.cloud.openfeign.loadbalancer.RetryableFeignBlockingLoadBalancerClient;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.http.HttpMethod;
+import org.springframework.http.client.ClientHttpRequestFactory;
+import org.springframework.http.client.ClientHttpRequestInterceptor;
+import org.springframework.http.client.InterceptingClientHttpRequestFactory;
+import org.springframework.http.client.reactive.ClientHttpConnector;
+import org.springframework.web.client.RestClient;
+import org.springframework.web.client.RestTemplate;
+import org.springframework.web.reactive.function.client.WebClient;
+
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+
+/**
+ * Every supported client and both gateways, in two applications with the same settings. All call
+ * the service {@value #SERVICE}.
+ */
+final class Callers implements AutoCloseable {
+    static final String SERVICE = "store";
+
+    private static final HttpClientSettings SETTINGS =
+            HttpClientSettings.ofSslBundle(Certificate.trusted()).withTimeouts(LIMIT, LIMIT);
+
+    /** Changes the request in place, so that a second run on the same request would show. */
+    private static final ClientHttpRequestInterceptor INTERCEPTOR =
+            (request, body, next) -> {
+                request.getHeaders().add("Accept", "text/x-added");
+                if (request.getAttributes().put("signed", true) == null) {
+                    request.getHeaders().add("X-Signature", "signed");
+                }
+                return next.execute(request, body);
+            };
+
+    final Map<String, Caller> byName = new LinkedHashMap<>();
+
+    private final Applications servletCluster = new Applications();
+    private final Applications reactiveCluster = new Applications();
+    private final ConfigurableApplicationContext servlet;
+    private final ConfigurableApplicationContext reactive;
+
+    /** Sends a request, and returns the status of the response. An empty body means none. */
+    interface Send {
+        int send(String scheme, String method, String body) throws Exception;
+    }
+
+    record Caller(ConfigurableApplicationContext application, Send send) {
+        /** Returns whether the request got the answer 200. */
+        boolean succeeds(String scheme, String method, String body) {
+            try {
+                return send.send(scheme, method, body) == 200;
+            } catch (Exception e) {
+                return false;
+            }
+        }
+
+        /** Returns how often the two filters of a gateway have run since the last time. */
+        int takeFilterRuns() {
+            return application.getBean(AtomicInteger.class).getAndSet(0);
+        }
+    }
+
+    Callers(String... properties) {
+        List<String> all = new ArrayList<>(List.of(properties));
+        all.add("gossip.discovery.load-balancer.ejection-time=1m");
+        all.add("logging.level.root=off");
+        servlet = servletCluster.start("servlet", Servlet.class, all.toArray(String[]::new));
+        all.add("spring.cloud.gateway.server.webflux.enabled=true");
+        all.add("spring.cloud.gateway.server.webflux.httpclient.ssl.ssl-bundle=trusted");
+        reactive =
+                reactiveCluster.start(
+                        WebApplicationType.REACTIVE,
+                        "reactive",
+                        Reactive.class,
+                        all.toArray(String[]::new));
+        addBlockingClients();
+        addWebClients();
+        addFeign("default", defaultFeignClient());
+        addFeign(
+                "Apache",
+                new ApacheHttp5Client(new HttpComponentsHttpClientBuilder().build(SETTINGS)));
+        addGateway("WebFlux gateway", reactive, "", () -> {});
+        addGateway("WebFlux gateway that modifies the body", reactive, "/modify", () -> {});
+    }
+
+    @Override
+    public void close() {
+        servletCluster.close();
+        reactiveCluster.close();
+    }
+
+    private void addBlockingClients() {
+        Map<String, ClientHttpRequestFactoryBuilder<?>> libraries = new LinkedHashMap<>();
+        libraries.put("JDK", ClientHttpRequestFactoryBuilder.jdk());
+        libraries.put("HttpURLConnection", ClientHttpRequestFactoryBuilder.simple());
+        libraries.put("Apache", ClientHttpRequestFactoryBuilder.httpComponents());
+        libraries.put("Jetty", ClientHttpRequestFactoryBuilder.jetty());
+        libraries.put(
+                "Reactor",
+                ClientHttpRequestFactoryBuilder.reactor()
+                        .withHttpClientCustomizer(CallerApplications::withHostsFile));
+        libraries.forEach(
+                (name, builder) -> {
+                    ClientHttpRequestFactory library = builder.build(SETTINGS);
+                    RestClient.Builder client =
+                            servlet.getBean("balanced", RestClient.Builder.class);
+                    addRestClient("RestClient on " + name, client.clone().requestFactory(library));
+                    addMvcGateway("on " + name, "", library);
+                });
+        ClientHttpRequestFactory jdk = ClientHttpRequestFactoryBuilder.jdk().build(SETTINGS);
+        addRestClient("RestTemplate", restTemplate(jdk));
+        addMvcGateway("that modifies the body", "/modify", jdk);
+        addMvcGateway(
+                "with an interceptor",
+                "",
+                new InterceptingClientHttpRequestFactory(jdk, List.of(INTERCEPTOR)));
+    }
+
+    /** Returns a client with the interceptors that Spring Cloud has given to the template. */
+    @SuppressWarnings("removal")
+    private RestClient.Builder restTemplate(ClientHttpRequestFactory library) {
+        RestTemplate template = servlet.getBean(RestTemplate.class);
+        template.setRequestFactory(library);
+        return RestClient.builder(template);
+    }
+
+    private void addRestClient(String name, RestClient.Builder builder) {
+        RestClient client = builder.requestInterceptor(INTERCEPTOR).build();
+        Send send = (scheme, method, body) -> exchange(client, url(scheme), method, body);
+        byName.put(name, new Caller(servlet, send));
+    }
+
+    private void addWebClients() {
+        addWebClient("JDK", ClientHttpConnectorBuilder.jdk().build(SETTINGS));
+        addWebClient("Apache", ClientHttpConnectorBuilder.httpComponents().build(SETTINGS));
+        addWebClient("Jetty", ClientHttpConnectorBuilder.jetty().build(SETTINGS));
+        addWebClient(
+                "Reactor",
+                ClientHttpConnectorBuilder.reactor()
+                        .withHttpClientCustomizer(CallerApplications::withHostsFile)
+                        .build(SETTINGS));
+    }
+
+    private void addWebClient(String name, ClientHttpConnector library) {
+        WebClient client =
+                servlet.getBean(WebClient.Builder.class).clone().clientConnector(library).build();
+        Send send =
+                (scheme, method, body) -> {
+                    WebClient.RequestBodySpec request =
+                            client.method(HttpMethod.valueOf(method)).uri(url(scheme));
+                    if (!body.isEmpty()) { // a stream, which can be read once
+                        request.body(Flux.fromStream(Stream.of(body)), String.class);
+                    }
+                    return request.exchangeToMono(answer -> Mono.just(answer.statusCode().value()))
+                            .block(LIMIT);
+                };
+        byName.put("WebClient on " + name, new Caller(servlet, send));
+    }
+
+    private static Client defaultFeignClient() {
+        return new DefaultClient(Certificate.trusted().createSslContext().getSocketFactory(), null);
+    }
+
+    /** Combines the parts as Spring Cloud OpenFeign does, which allows only one library. */
+    private void addFeign(String name, Client library) {
+        LoadBalancerClient balancer = servlet.getBean(LoadBalancerClient.class);
+        LoadBalancerClientFactory factory = servlet.getBean(LoadBalancerClientFactory.class);
+        LoadBalancedRetryFactory retry =
+                servlet.getBeanProvider(LoadBalancedRetryFactory.class).getIfAvailable();
+        Client balanced =
+                retry == null
+                        ? new FeignBlockingLoadBalancerClient(library, balancer, factory, List.of())
+                        : new RetryableFeignBlockingLoadBalancerClient(
+                                library, balancer, retry, factory, List.of());
+        for (Capability capability : servlet.getBeansOfType(Capability.class).values()) {
+            balanced = capability.enrich(balanced);
+        }
+        Client client = balanced;
+        Send send =
+                (scheme, method, body) -> {
+                    Request request =
+                            Request.create(
+                                    Request.HttpMethod.valueOf(method),
+                                    url(scheme),
+                                    Map.of("Content-Type", List.of("text/plain")),
+                                    body.isEmpty() ? null : body.getBytes(StandardCharsets.UTF_8),
+                                    StandardCharsets.UTF_8,
+                                    null);
+                    try (Response response = client.execute(request, new Request.Options())) {
+                        return response.status();
+                    }
+                };
+        byName.put("Feign on " + name, new Caller(servlet, send));
+    }
+
+    private void addMvcGateway(String name, String path, ClientHttpRequestFactory library) {
+        Servlet application = servlet.getBean(Servlet.class);
+        addGateway("WebMVC gateway " + name, servlet, path, () -> application.library = library);
+    }
+
+    private void addGateway(
+            String name, ConfigurableApplicationContext gateway, String path, Runnable prepare) {
+        String port = Applications.port(gateway);
+        Send send =
+                (scheme, method, body) -> {
+                    prepare.run();
+                    return Http.send(port, "/" + scheme + path + "?item=1", method, body);
+                };
+        byName.put(name, new Caller(gateway, send));
+    }
+
+    private static int exchange(RestClient client, String url, String method, String body) {
+        RestClient.RequestBodySpec request = client.method(HttpMethod.valueOf(method)).uri(url);
+        if (!body.isEmpty()) {
+            request.body(body);
+        }
+        return request.exchange((sent, answer) -> answer.getStatusCode().value());
+    }
+
+    private static String url(String scheme) {
+        return scheme + "://" + SERVICE + "/pay?item=1";
+    }
+}

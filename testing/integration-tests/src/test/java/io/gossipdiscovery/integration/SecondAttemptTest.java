@@ -1,0 +1,386 @@
+package io.gossipdiscovery.integration;
+
+import static io.gossipdiscovery.integration.Callers.SERVICE;
+import static io.gossipdiscovery.integration.Http.LIMIT;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.integration.Backend.Arrival;
+import io.gossipdiscovery.integration.Callers.Caller;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
+import io.gossipdiscovery.spring.loadbalancer.OutlierEjection;
+import io.gossipdiscovery.spring.node.GossipNode;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerProperties.StickySession;
+import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.WebSocket;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * What instances receive from each client and gateway if one of them fails. The control is the same
+ * application without the second attempt.
+ */
+@TestInstance(Lifecycle.PER_CLASS)
+class SecondAttemptTest {
+    private static final String HOST = "127.0.0.1";
+    private static final String WEBFLUX_GATEWAY = "WebFlux gateway";
+    private static final String UNKNOWN_HOST = "unknown.invalid";
+
+    /** Larger than the buffers of the servers. */
+    private static final String BODY = "0123456789".repeat(5000);
+
+    private final List<Backend> backends = new ArrayList<>();
+    private final Map<Fault, Setup> setups = new EnumMap<>(Fault.class);
+    private Callers resending;
+    private Callers control;
+    private Callers retrying;
+
+    /** What is wrong with the first of two instances. */
+    enum Fault {
+        REFUSES,
+        HAS_AN_UNKNOWN_HOST,
+        HAS_A_CERTIFICATE_FOR_ANOTHER_NAME,
+        HAS_AN_UNTRUSTED_CERTIFICATE,
+        REDIRECTS_TO_A_REFUSING_PORT,
+        REDIRECTS_TO_AN_UNKNOWN_HOST,
+        REDIRECTS_TO_A_BAD_CERTIFICATE,
+        HAS_TLS_AND_REDIRECTS_TO_A_BAD_CERTIFICATE,
+        DIES_BEFORE_ITS_ANSWER;
+
+        boolean isRedirect() {
+            return name().contains("REDIRECTS");
+        }
+
+        boolean preventsConnections() {
+            return !isRedirect() && this != DIES_BEFORE_ITS_ANSWER;
+        }
+    }
+
+    record Setup(Instance faulty, Instance other, Backend first, Backend healthy) {
+        List<Arrival> takeArrivals() {
+            List<Arrival> all = new ArrayList<>(first.arrivals);
+            all.addAll(healthy.arrivals);
+            first.arrivals.clear();
+            healthy.arrivals.clear();
+            return all;
+        }
+    }
+
+    @BeforeAll
+    void start() {
+        String noResend = "gossip.discovery.load-balancer.resend=false";
+        resending = new Callers();
+        control = new Callers(noResend);
+        retrying = new Callers("spring.cloud.loadbalancer.retry.enabled=true");
+    }
+
+    @AfterAll
+    void close() throws IOException {
+        for (Backend backend : backends) {
+            backend.close();
+        }
+        Stream.of(resending, control, retrying).forEach(Callers::close);
+    }
+
+    @ParameterizedTest(name = "{0}, {1}")
+    @MethodSource("allFaults")
+    void nothingRunsMoreOftenOrArrivesOtherwise(String client, Fault fault) throws IOException {
+        for (String method : List.of("POST", "PUT", "DELETE", "GET")) {
+            for (String body : List.of("", BODY)) {
+                String request = method + " with " + body.length() + " bytes";
+                List<List<Arrival>> without = callBoth(control, client, fault, method, body);
+                if (without.stream().allMatch(List::isEmpty)) {
+                    // The JDK's client sometimes fails on its own while it starts to stream a body.
+                    without = callBoth(control, client, fault, method, body);
+                }
+                List<List<Arrival>> with = callBoth(resending, client, fault, method, body);
+
+                int most = without.stream().mapToInt(List::size).max().orElseThrow();
+                List<Arrival> firstAttempts = without.stream().flatMap(List::stream).toList();
+                for (List<Arrival> ofOneCall : with) {
+                    assertThat(ofOneCall.stream().allMatch(firstAttempts::contains))
+                            .as(
+                                    "%s arrives as %s, not as %s",
+                                    request, brief(ofOneCall), brief(firstAttempts))
+                            .isTrue();
+                    assertThat(
+                                    ofOneCall.stream()
+                                            .filter(it -> !it.line().startsWith("GET "))
+                                            .count())
+                            .as("runs of " + request)
+                            .isLessThanOrEqualTo(most);
+                }
+            }
+        }
+    }
+
+    @ParameterizedTest(name = "{0}, {1}")
+    @MethodSource("failedConnections")
+    void noSafeRequestFailsAndTheInstanceIsEjected(String client, Fault fault) throws IOException {
+        Caller caller = resending.byName.get(client);
+        for (String method : List.of("GET", "HEAD", "OPTIONS")) {
+            Setup setup = setUp(caller, fault);
+
+            for (int i = 0; i < 4; i++) {
+                assertThat(caller.succeeds("http", method, "")).as(method).isTrue();
+            }
+
+            assertThat(setup.healthy.arrivals).hasSize(4);
+            until(() -> ejection(caller).isEjected(setup.faulty));
+        }
+    }
+
+    @ParameterizedTest(name = "{0}, {1}")
+    @MethodSource("redirects")
+    void aRedirectEjectsNobody(String client, Fault fault) throws IOException {
+        Caller caller = resending.byName.get(client);
+        for (String method : List.of("POST", "GET")) {
+            Setup setup = setUp(caller, fault);
+
+            caller.succeeds("http", method, "");
+            caller.succeeds("http", method, "");
+
+            assertThat(setup.first.arrivals).isNotEmpty();
+            until(() -> ejection(caller).isEjected(setup.faulty) || callable(caller) == 2);
+            assertThat(ejection(caller).isEjected(setup.faulty)).as(method).isFalse();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({", false", "http, true", "HTTP, true", "ws, false", "ws, true", "wss, true"})
+    void aCallThatAsksForTlsNeverGoesOutWithoutIt(String scheme, boolean isSecure)
+            throws IOException {
+        Backend plain = add(Backend.plain());
+        Backend secure = add(Backend.with(Certificate.GOOD));
+        Instance good = instance(1, secure).withSecure(true);
+        Instance refusing = Instance.of(SERVICE, "1", HOST, secure.refusingPort()).withSecure(true);
+        Instance withoutTls =
+                instance(2, plain)
+                        .withSecure(isSecure)
+                        .withMetadata(scheme == null ? Map.of() : Map.of("scheme", scheme));
+        for (Instance other : List.of(refusing, good)) {
+            for (String client : clientsThatCanAskForTls().toList()) {
+                for (Callers callers : List.of(control, resending, retrying)) {
+                    Caller caller = callers.byName.get(client);
+                    register(caller, other, withoutTls);
+                    secure.arrivals.clear();
+
+                    caller.succeeds("https", "GET", "");
+                    caller.succeeds("https", "GET", "");
+
+                    assertThat(plain.arrivals).as(client).isEmpty();
+                    assertThat(secure.arrivals.isEmpty()).as(client).isEqualTo(other == refusing);
+                }
+            }
+        }
+    }
+
+    @Test
+    void aWebSocketRouteThatAsksForTlsUsesIt() throws IOException {
+        Caller gateway = resending.byName.get(WEBFLUX_GATEWAY);
+        Backend plain = add(Backend.plain());
+        register(gateway, instance(1, plain), instance(2, plain));
+        URI url =
+                URI.create(
+                        "ws://" + HOST + ":" + Applications.port(gateway.application()) + "/wss");
+
+        HttpClient.newHttpClient()
+                .newWebSocketBuilder()
+                .buildAsync(url, new WebSocket.Listener() {});
+
+        until(() -> plain.handshakes.get() > 0 || !plain.arrivals.isEmpty());
+        assertThat(plain.arrivals).isEmpty();
+    }
+
+    @Test
+    void theWebFluxGatewayMovesAnUnsentPostWithItsBodyAndItsStickyCookie() throws IOException {
+        Caller gateway = resending.byName.get(WEBFLUX_GATEWAY);
+        Setup setup = setUp(gateway, Fault.REFUSES);
+        StickySession sticky =
+                gateway.application()
+                        .getBean(LoadBalancerClientFactory.class)
+                        .getProperties(SERVICE)
+                        .getStickySession();
+        sticky.setAddServiceInstanceCookie(true);
+        try {
+            assertThat(gateway.succeeds("http", "POST", BODY)).isTrue();
+            assertThat(gateway.succeeds("http", "POST", BODY)).isTrue();
+        } finally {
+            sticky.setAddServiceInstanceCookie(false);
+        }
+
+        assertThat(setup.healthy.arrivals)
+                .hasSize(2)
+                .allMatch(it -> it.body().equals(BODY))
+                .allMatch(it -> it.headers().contains("cookie: sc-lb-instance-id=2"));
+    }
+
+    Stream<String> clients() {
+        return resending.byName.keySet().stream();
+    }
+
+    /** A route of the WebMVC gateway has no scheme. */
+    Stream<String> clientsThatCanAskForTls() {
+        return clients().filter(client -> !client.startsWith("WebMVC"));
+    }
+
+    Stream<Arguments> allFaults() {
+        return with(fault -> true);
+    }
+
+    Stream<Arguments> failedConnections() {
+        return with(Fault::preventsConnections);
+    }
+
+    Stream<Arguments> redirects() {
+        return with(Fault::isRedirect);
+    }
+
+    /**
+     * Keeps the cases of a fault together, because a node limits how often its instances change.
+     */
+    private Stream<Arguments> with(Predicate<Fault> faults) {
+        return Stream.of(Fault.values())
+                .filter(faults)
+                .flatMap(fault -> clients().map(client -> arguments(client, fault)));
+    }
+
+    /** Makes two calls, so that each instance is chosen. Returns what has arrived for each call. */
+    private List<List<Arrival>> callBoth(
+            Callers callers, String client, Fault fault, String method, String body)
+            throws IOException {
+        Caller caller = callers.byName.get(client);
+        Setup setup = setUp(caller, fault);
+        List<List<Arrival>> calls = new ArrayList<>();
+        for (int i = 0; i < 2; i++) {
+            caller.takeFilterRuns();
+            caller.succeeds("http", method, body);
+            calls.add(setup.takeArrivals());
+            assertThat(caller.takeFilterRuns())
+                    .as("runs of filters")
+                    .isEqualTo(client.contains("gateway") ? 2 : 0);
+        }
+        return calls;
+    }
+
+    private Setup setUp(Caller caller, Fault fault) throws IOException {
+        if (!setups.containsKey(fault)) {
+            setups.put(fault, create(fault));
+        }
+        Setup setup = setups.get(fault);
+        setup.first.restart();
+        setup.takeArrivals();
+        register(caller, setup.faulty, setup.other);
+        return setup;
+    }
+
+    private Setup create(Fault fault) throws IOException {
+        Certificate certificate =
+                switch (fault) {
+                    case HAS_A_CERTIFICATE_FOR_ANOTHER_NAME -> Certificate.OTHER_NAME;
+                    case HAS_AN_UNTRUSTED_CERTIFICATE -> Certificate.UNTRUSTED;
+                    case HAS_TLS_AND_REDIRECTS_TO_A_BAD_CERTIFICATE -> Certificate.GOOD;
+                    default -> null;
+                };
+        boolean isSecure = certificate != null;
+        Backend first = add(isSecure ? Backend.with(certificate) : Backend.plain());
+        Backend healthy = add(isSecure ? Backend.with(Certificate.GOOD) : Backend.plain());
+        Instance faulty = instance(1, first).withSecure(isSecure);
+        switch (fault) {
+            case REFUSES -> faulty = Instance.of(SERVICE, "1", HOST, first.refusingPort());
+            case HAS_AN_UNKNOWN_HOST ->
+                    faulty = Instance.of(SERVICE, "1", UNKNOWN_HOST, first.port());
+            case REDIRECTS_TO_A_REFUSING_PORT ->
+                    first.redirectTo("http://" + HOST + ":" + first.refusingPort() + "/");
+            case REDIRECTS_TO_AN_UNKNOWN_HOST -> first.redirectTo("http://" + UNKNOWN_HOST + "/");
+            case REDIRECTS_TO_A_BAD_CERTIFICATE, HAS_TLS_AND_REDIRECTS_TO_A_BAD_CERTIFICATE ->
+                    first.redirectTo(
+                            "https://"
+                                    + HOST
+                                    + ":"
+                                    + add(Backend.with(Certificate.UNTRUSTED)).port()
+                                    + "/");
+            case DIES_BEFORE_ITS_ANSWER -> first.dieBeforeTheAnswer();
+            default -> {}
+        }
+        return new Setup(faulty, instance(2, healthy).withSecure(isSecure), first, healthy);
+    }
+
+    /** Replaces the two instances of the service, and waits until the caller may choose both. */
+    private static void register(Caller caller, Instance... instances) {
+        GossipDiscovery node = caller.application().getBean(GossipNode.class).discovery();
+        Stream.of(instances).forEach(node::register);
+        until(
+                () -> {
+                    // An earlier case may have ejected them.
+                    Stream.of(instances)
+                            .map(GossipServiceInstance::new)
+                            .forEach(ejection(caller)::readmit);
+                    return node.catalog().all(SERVICE).stream()
+                                    .map(CatalogEntry::instance)
+                                    .toList()
+                                    .containsAll(List.of(instances))
+                            && callable(caller) == 2;
+                });
+    }
+
+    /** Returns how many instances the load balancer may choose. */
+    private static int callable(Caller caller) {
+        return caller.application()
+                .getBean(LoadBalancerClientFactory.class)
+                .getInstance(SERVICE, DiscoveryClient.class)
+                .getInstances(SERVICE)
+                .size();
+    }
+
+    private static OutlierEjection ejection(Caller caller) {
+        return caller.application().getBean(OutlierEjection.class);
+    }
+
+    private static Instance instance(int id, Backend backend) {
+        return Instance.of(SERVICE, Integer.toString(id), HOST, backend.port());
+    }
+
+    private Backend add(Backend backend) {
+        backends.add(backend);
+        return backend;
+    }
+
+    private static List<String> brief(List<Arrival> arrivals) {
+        return arrivals.stream().map(it -> it.line() + it.headers() + it.body().length()).toList();
+    }
+
+    private static void until(Callable<Boolean> condition) {
+        await().atMost(LIMIT)
+                .pollInSameThread()
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(1))
+                .until(condition);
+    }
+}
