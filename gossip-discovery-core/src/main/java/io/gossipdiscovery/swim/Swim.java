@@ -136,9 +136,11 @@ public final class Swim {
      * @param wallClockMillis the current time, as from {@link System#currentTimeMillis}
      */
     public void compareClocks(long nowNanos, long wallClockMillis) {
-        long sleptMillis = context.timers().compareClocks(nowNanos, wallClockMillis);
-        if (sleptMillis > 0) {
-            paused(TimeUnit.MILLISECONDS.toNanos(sleptMillis));
+        long sleptNanos =
+                TimeUnit.MILLISECONDS.toNanos(
+                        context.timers().compareClocks(nowNanos, wallClockMillis));
+        if (sleptNanos > PAUSE_THRESHOLD_NANOS) {
+            paused(sleptNanos);
         }
     }
 

@@ -25,7 +25,7 @@ public final class Timers {
     /**
      * If the wall clock gains more than this on the monotonic clock at once, the machine has slept.
      */
-    private static final long MIN_SLEEP_MILLIS = 1_000;
+    private static final long MIN_SLEEP_MILLIS = 10;
 
     private final TreeMap<Timer, Runnable> timers = new TreeMap<>();
     private long sequence;

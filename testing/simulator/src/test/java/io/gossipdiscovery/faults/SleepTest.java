@@ -6,6 +6,7 @@ import io.gossipdiscovery.scenarios.Scenario;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -70,5 +71,20 @@ class SleepTest {
         assertThat(cluster.detections().all()).isEmpty();
         assertThat(IntStream.of(0, 1, 2, 4))
                 .allMatch(i -> cluster.node(i).events().receivedCount() == 2);
+    }
+
+    @Test
+    void aShortSleepRightAfterTheStartHidesNoEvent() {
+        SimCluster cluster = SimCluster.of(2).seed(1).scenario("short sleep").seeds(0).build();
+        cluster.startAll();
+        cluster.sleep(1);
+        cluster.runFor(Duration.ofMillis(20));
+        cluster.publish(0, "test", PAYLOAD);
+        cluster.runFor(Duration.ofMillis(200));
+
+        cluster.resume(1);
+
+        cluster.runUntil(
+                () -> cluster.node(1).events().receivedCount() == 1, Duration.ofSeconds(10));
     }
 }
