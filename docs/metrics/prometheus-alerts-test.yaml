@@ -28,6 +28,8 @@ tests:
         values: 0x60
       - series: gossip_unreached{gossip_cluster="shop", job="cart", instance="a"}
         values: 0x60
+      - series: gossip_stalled{gossip_cluster="shop", job="cart", instance="a"}
+        values: 0x20 1 0x39
       # A single failure counts for 10 minutes.
       - series: gossip_unreachable_instances{gossip_cluster="shop", job="cart", instance="a"}
         values: 0x20 1x10 0x30
@@ -70,6 +72,8 @@ tests:
         values: 1x30
       - series: gossip_unreached{gossip_cluster="shop", job="cart", instance="a"}
         values: 1x30
+      - series: gossip_stalled{gossip_cluster="shop", job="cart", instance="a"}
+        values: 1x30
       - series: gossip_unreachable_instances{gossip_cluster="shop", job="cart", instance="a"}
         values: 1x30
       - series: gossip_refutations_total{gossip_cluster="shop", job="cart", instance="a"}
@@ -88,6 +92,7 @@ tests:
           - { labels: '{alertname="GossipMembersMissing", instance="b"}', value: 1 }
           - { labels: '{alertname="GossipNodeIsolated", instance="c"}', value: 1 }
           - { labels: '{alertname="GossipNodeUnreached", instance="a"}', value: 1 }
+          - { labels: '{alertname="GossipNodeStalled", instance="a"}', value: 1 }
           - { labels: '{alertname="GossipInstanceUnreachable", instance="a"}', value: 1 }
           - { labels: '{alertname="GossipNodeUnprotected", instance="a"}', value: 1 }
           - { labels: '{alertname="GossipNodeSlow", instance="a"}', value: 1 }

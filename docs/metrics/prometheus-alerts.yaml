@@ -35,6 +35,15 @@ groups:
           summary: "No other node replies to {{ $labels.job }} at {{ $labels.instance }}"
           description: "It keeps the instances that it knows for 5 minutes. Check the network of its machine."
 
+      - alert: GossipNodeStalled
+        expr: gossip_stalled == 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The node of {{ $labels.job }} at {{ $labels.instance }} does not work"
+          description: "It learns of no changes, and gets no calls. Its log says why. Look at its heap and its CPU, or restart it."
+
       - alert: GossipNodeUnreached
         expr: gossip_unreached == 1
         for: 1m
@@ -87,5 +96,5 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "An error in the code of gossip-discovery, in {{ $labels.job }} at {{ $labels.instance }}"
-          description: "The node continues. Its log has the first error. Please report it."
+          summary: "An error on the thread of gossip-discovery, in {{ $labels.job }} at {{ $labels.instance }}"
+          description: "The node continues. Its log has the first error. Unless that is an OutOfMemoryError, please report it."

@@ -81,6 +81,9 @@ public final class GossipMeters implements MeterBinder {
                         "1 while no other node replies to this node. Always 0 in clusters of two or"
                                 + " three nodes")
                 .register(registry);
+        gauge("gossip.stalled", running -> running.failure().isPresent() ? 1 : 0)
+                .description("1 while this node has failed or makes no progress")
+                .register(registry);
         gauge("gossip.unreached", running -> running.isUnreached() ? 1 : 0)
                 .description("1 while other nodes cannot reach the advertised address of this node")
                 .register(registry);
@@ -105,7 +108,8 @@ public final class GossipMeters implements MeterBinder {
                     .register(registry);
         }
         counter("gossip.failures", "failures")
-                .description("Events that the node skipped because of an error in its code")
+                .description(
+                        "Events that the node skipped because of an error in its code, or lack of memory")
                 .register(registry);
     }
 

@@ -23,6 +23,7 @@ import java.util.function.ToLongFunction;
  * Describes the local node in the response of {@code /actuator/gossip}.
  *
  * @param localHealth how slowly this node is running: 0 is healthy, higher values are slower
+ * @param failure why the node does not work now, or null if it does
  * @param isolatedSince when all peers stopped replying, or null if the node is not isolated
  * @param lastReply when another node last replied
  * @param unreached whether other nodes cannot reach the advertised address
@@ -35,6 +36,7 @@ public record SelfReport(
         String id,
         Instant started,
         int localHealth,
+        @Nullable String failure,
         @Nullable Instant isolatedSince,
         @Nullable Instant lastReply,
         boolean unreached,
@@ -142,6 +144,7 @@ public record SelfReport(
                 self.id().toString(),
                 self.id().started(),
                 running.localHealth(),
+                running.failure().orElse(null),
                 activity.isolatedSince(),
                 activity.lastReply(),
                 running.isUnreached(),

@@ -32,7 +32,9 @@ class FailedNodeTest {
     void healthIsDownUntilTheNodeHasStartedAgain() {
         var stock =
                 applications.start(
-                        "stock", new Class<?>[] {Applications.WebApplication.class, Faults.class});
+                        "stock",
+                        new Class<?>[] {Applications.WebApplication.class, Faults.class},
+                        "management.endpoints.web.exposure.include=gossip");
         GossipHealthIndicator health = stock.getBean(GossipHealthIndicator.class);
         GossipDiscovery node = stock.getBean(GossipNode.class).discovery();
         Faults faults = stock.getBean(Faults.class);
@@ -45,6 +47,8 @@ class FailedNodeTest {
         assertThat(health.health().getDetails().get("reason"))
                 .asString()
                 .contains("OutOfMemoryError");
+        assertThat(stock.getBean(GossipEndpoint.class).report(null, null).self().failure())
+                .isNotNull();
         faults.mayBind = true;
         await().atMost(Duration.ofSeconds(30))
                 .until(() -> health.health().getStatus().equals(Status.UP));

@@ -38,7 +38,10 @@ function noConnection({ failedSince, failure, now }) {
     };
 }
 
-function cutOff({ isolatedSince, unreached, address }) {
+function cutOff({ failure, isolatedSince, unreached, address }) {
+    if (failure) {
+        return { fact: `${failure}.`, effect: 'It shows what it knew before.' };
+    }
     if (isolatedSince) {
         return {
             fact: `This node has had no reply from any member since ${clock(Date.parse(isolatedSince))}.`,
