@@ -1,10 +1,14 @@
 package io.gossipdiscovery.spring.cache;
 
+import io.gossipdiscovery.spring.node.DaemonThreads;
+
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -13,6 +17,14 @@ import java.util.function.Supplier;
  * have its own. Thread-safe.
  */
 final class CacheGroup {
+    /**
+     * Maximum number of evictions that wait to be applied. At the limit, the caches are cleared.
+     */
+    private static final int MAX_PENDING = 10_000;
+
+    /** Stands for all keys in {@link #pending}. */
+    private static final Object ALL = new Object();
+
     /**
      * Set while a shared cache calls the cache that it wraps, which may contain a shared cache too.
      */
@@ -27,6 +39,16 @@ final class CacheGroup {
     private final String name;
     private final Consumer<Eviction> others;
     private final Map<Object, Cache> byManager = new ConcurrentHashMap<>();
+
+    /**
+     * Evictions of other instances that are not applied yet, with their numbers. Applying one can
+     * block for as long as a load holds the lock of its key. So a thread of this group applies
+     * them, and a reader first applies the one that concerns its key.
+     */
+    private final Map<Object, Long> pending = new ConcurrentHashMap<>();
+
+    private final ExecutorService thread = DaemonThreads.named("gossip-cache");
+    private final AtomicBoolean isQueued = new AtomicBoolean();
 
     /**
      * Creates a group without caches.
@@ -45,12 +67,62 @@ final class CacheGroup {
         }
     }
 
-    /** Applies the eviction of another instance. A null key clears the caches. */
+    /** Takes the eviction of another instance, without blocking. A null key clears the caches. */
     void evictHere(@Nullable Object key) {
+        Object evicted = pending.size() < MAX_PENDING ? key : null;
         // Recorded first, so that a running load sees that its value is stale.
-        remoteChanges.add(key);
-        changes.add(key);
+        remoteChanges.add(evicted);
+        pending.put(evicted == null ? ALL : evicted, changes.add(evicted));
+        if (!isQueued.get()) {
+            isQueued.set(true);
+            try {
+                thread.execute(this::applyAllPending);
+            } catch (OutOfMemoryError e) {
+                isQueued.set(false);
+            }
+        }
+    }
+
+    /** Clears the caches, and waits for that. */
+    void clearNow() {
+        remoteChanges.add(null);
+        changes.add(null);
+        evictFromAll(null);
+    }
+
+    /** Evicts a key that another instance has evicted, if that has not happened yet. */
+    void applyPending(Object key) {
+        if (pending.isEmpty() || isDelegating()) {
+            return;
+        }
+        Long number = pending.get(key);
+        if (number != null || pending.containsKey(ALL)) {
+            evictFromAll(key);
+        }
+        if (number != null) {
+            pending.remove(key, number);
+        }
+    }
+
+    private void applyAllPending() {
+        isQueued.set(false);
+        pending.forEach(
+                (key, number) -> {
+                    try {
+                        evictFromAll(key == ALL ? null : key);
+                        pending.remove(key, number);
+                    } catch (RuntimeException e) {
+                        // stays pending, so a reader of this key gets the exception
+                    }
+                });
+    }
+
+    private void evictFromAll(@Nullable Object key) {
         byManager.values().forEach(cache -> evict(cache, key));
+    }
+
+    void close() {
+        thread.shutdown();
     }
 
     /** Tells the other instances to evict a key. A null key clears their caches. */

@@ -10,6 +10,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -60,29 +61,64 @@ final class SharedCache extends TransactionAwareCacheDecorator {
 
     @Override
     public @Nullable ValueWrapper get(Object key) {
-        beginRead(key);
-        return cache.get(key);
+        long since = beginRead(key);
+        ValueWrapper value = cache.get(key);
+        dropIfLoadedTooEarly(key, since);
+        return value;
+    }
+
+    @Override
+    public <T> @Nullable T get(Object key, @Nullable Class<T> type) {
+        long since = beginRead(key);
+        T value = cache.get(key, type);
+        dropIfLoadedTooEarly(key, since);
+        return value;
     }
 
     @Override
     public @Nullable CompletableFuture<?> retrieve(Object key) {
-        beginRead(key);
-        return cache.retrieve(key);
+        long since = beginRead(key);
+        CompletableFuture<?> value = cache.retrieve(key);
+        if (value != null) {
+            value.thenRun(() -> dropIfLoadedTooEarly(key, since));
+        }
+        return value;
     }
 
     @Override
     public <T> @Nullable T get(Object key, Callable<T> loader) {
-        long since = group.changes.last();
-        T value = cache.get(key, loader);
-        dropIfChanged(key, since);
+        long since = beginRead(key);
+        AtomicBoolean hasLoaded = new AtomicBoolean();
+        T value =
+                cache.get(
+                        key,
+                        () -> {
+                            hasLoaded.set(true);
+                            return loader.call();
+                        });
+        if (hasLoaded.get()) {
+            dropIfChanged(key, since);
+        }
         return value;
     }
 
     @Override
     public <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> loader) {
-        long since = group.changes.last();
-        CompletableFuture<T> value = cache.retrieve(key, loader);
-        value.thenRun(() -> dropIfChanged(key, since));
+        long since = beginRead(key);
+        AtomicBoolean hasLoaded = new AtomicBoolean();
+        CompletableFuture<T> value =
+                cache.retrieve(
+                        key,
+                        () -> {
+                            hasLoaded.set(true);
+                            return loader.get();
+                        });
+        value.thenRun(
+                () -> {
+                    if (hasLoaded.get()) {
+                        dropIfChanged(key, since);
+                    }
+                });
         return value;
     }
 
@@ -103,6 +139,7 @@ final class SharedCache extends TransactionAwareCacheDecorator {
             putLoaded(key, value, read.since);
             return;
         }
+        group.applyPending(key); // an earlier eviction must not remove this value
         long number = group.changes.add(key);
         group.put(cache, key, value);
         if (isAnnotated && group.remoteChanges.hasChanged(key, remoteChangesAtStart)) {
@@ -134,6 +171,7 @@ final class SharedCache extends TransactionAwareCacheDecorator {
             return cache.putIfAbsent(key, value);
         }
         countCall();
+        group.applyPending(key);
         ValueWrapper existing =
                 group.delegate(() -> Optional.ofNullable(cache.putIfAbsent(key, value)))
                         .orElse(null);
@@ -185,7 +223,7 @@ final class SharedCache extends TransactionAwareCacheDecorator {
     }
 
     private void shareEviction(@Nullable Object key) {
-        if (TransactionSynchronizationManager.isSynchronizationActive()) {
+        if (isInTransaction()) {
             TransactionChanges.current(group, getTargetCache()).evicted(key);
         } else {
             group.evictOnOthers(key);
@@ -193,17 +231,34 @@ final class SharedCache extends TransactionAwareCacheDecorator {
     }
 
     private void sharePut(Object key, @Nullable Object value, long number) {
-        if (TransactionSynchronizationManager.isSynchronizationActive()) {
+        if (isInTransaction()) {
             TransactionChanges.current(group, getTargetCache()).put(key, value, number);
         } else {
             group.evictOnOthers(key);
         }
     }
 
-    private void beginRead(Object key) {
+    /** Prepares a read. Returns the number of the last change before it. */
+    private long beginRead(Object key) {
+        long since = group.changes.last();
+        group.applyPending(key);
         if (countCall() == 0) {
-            firstRead = new Read(key, group.changes.last());
+            firstRead = new Read(key, since);
         }
+        return since;
+    }
+
+    /** Handles a plain read, which loads the value if Caffeine has a {@code CacheLoader}. */
+    private void dropIfLoadedTooEarly(Object key, long since) {
+        if (group.changes.last() != since
+                && getNativeCache().getClass().getName().contains("LoadingCache")) {
+            dropIfChanged(key, since);
+        }
+    }
+
+    private static boolean isInTransaction() {
+        return TransactionSynchronizationManager.isSynchronizationActive()
+                && TransactionSynchronizationManager.isActualTransactionActive();
     }
 
     /** Returns the number of earlier calls of this object, or 2 if there were more. */

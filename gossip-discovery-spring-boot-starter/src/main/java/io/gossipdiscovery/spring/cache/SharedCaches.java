@@ -42,8 +42,8 @@ public final class SharedCaches implements AutoCloseable {
     public List<Subscription> subscribe(Messaging messaging) {
         EventQueue queue = messaging.newEventQueue("evictions");
         queue.subscribe(EvictionSender.EVENT, this::receive);
-        queue.onEventsLost(lost -> clearHere());
-        clearHere();
+        queue.onEventsLost(lost -> groups.values().forEach(group -> group.evictHere(null)));
+        groups.values().forEach(CacheGroup::clearNow);
         sender.start();
         return List.of(sender::stop, queue);
     }
@@ -89,12 +89,9 @@ public final class SharedCaches implements AutoCloseable {
         }
     }
 
-    private void clearHere() {
-        groups.values().forEach(group -> group.evictHere(null));
-    }
-
     @Override
     public void close() {
         sender.close();
+        groups.values().forEach(CacheGroup::close);
     }
 }

@@ -2,6 +2,7 @@ package io.gossipdiscovery.spring.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.config.GossipConfig;
@@ -12,14 +13,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.cache.Cache;
+import org.springframework.cache.caffeine.CaffeineCacheManager;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
@@ -181,6 +185,67 @@ class NoStaleValueTest {
         }
     }
 
+    @Test
+    void aStuckLoadDelaysNoEviction() {
+        CompletableFuture<Void> isLoading = new CompletableFuture<>();
+        CompletableFuture<Void> release = new CompletableFuture<>();
+        database.put("hats", 1);
+        CompletableFuture<Integer> load =
+                CompletableFuture.supplyAsync(
+                        () ->
+                                there.prices.getSynchronized(
+                                        "hats",
+                                        () -> {
+                                            isLoading.complete(null);
+                                            release.join();
+                                        }),
+                        task -> new Thread(task).start());
+        isLoading.join();
+        try {
+            here.prices.setAndEvict("hats", 2);
+            here.prices.setAndEvict("shoes", 2);
+            assertThatBothRead(2);
+            here.prices.setAndClear("shoes", 3);
+            assertThatBothRead(3);
+        } finally {
+            release.complete(null);
+        }
+        load.join();
+        assertThat(there.prices.get("hats", NOTHING)).isEqualTo(2);
+    }
+
+    @Test
+    void aScopeWithoutATransactionDelaysNoEviction() {
+        here.withoutTransaction(
+                () -> {
+                    here.prices.setAndEvict("shoes", 2);
+                    await().atMost(LIMIT).until(() -> there.cached("shoes") == null);
+                });
+    }
+
+    @Test
+    void aValueThatACacheLoaderLoadsDuringAClearIsNotKept() {
+        assumeTrue(setup == Shop.Setup.CAFFEINE);
+        AtomicBoolean isFirst = new AtomicBoolean(true);
+        ((CaffeineCacheManager) there.manager)
+                .setCacheLoader(
+                        key -> {
+                            Integer price = database.get(key);
+                            if (isFirst.getAndSet(false)) {
+                                inAnotherThread(
+                                        () -> {
+                                            there.cache().invalidate();
+                                            database.put("shoes", 2);
+                                        });
+                            }
+                            return price;
+                        });
+
+        there.prices.get("shoes", NOTHING);
+
+        assertThat(there.prices.get("shoes", NOTHING)).isEqualTo(2);
+    }
+
     /** The node refuses a part of so many evictions at first. */
     @Test
     void aJobThatEvictsManyKeysAndEndsLeavesNoOldValue() {
@@ -211,11 +276,12 @@ class NoStaleValueTest {
 
     /** Waits until an instance has applied all evictions that another has sent so far. */
     private static void awaitEvictions(Shop from, Shop to) {
-        to.cache().get("marker", () -> 1);
-        from.cache().evict("marker");
+        String marker = UUID.randomUUID().toString();
+        to.cache().get(marker, () -> 1);
+        from.cache().evict(marker);
         await().pollInterval(Duration.ofMillis(2))
                 .atMost(LIMIT)
-                .until(() -> to.cached("marker") == null);
+                .until(() -> to.cached(marker) == null);
     }
 
     private static void inAnotherThread(Runnable work) {

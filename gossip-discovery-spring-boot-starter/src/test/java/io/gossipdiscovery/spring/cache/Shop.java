@@ -108,6 +108,13 @@ final class Shop implements AutoCloseable {
         transactions.executeWithoutResult(status -> work.run());
     }
 
+    /** Runs code in a scope that has synchronization, but no transaction. */
+    void withoutTransaction(Runnable work) {
+        TransactionTemplate scope = new TransactionTemplate(new Transactions());
+        scope.setPropagationBehavior(TransactionDefinition.PROPAGATION_NOT_SUPPORTED);
+        scope.executeWithoutResult(status -> work.run());
+    }
+
     void rollBack(Runnable work) {
         transactions.executeWithoutResult(
                 status -> {
