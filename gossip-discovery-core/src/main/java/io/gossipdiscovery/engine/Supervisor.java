@@ -153,7 +153,8 @@ public final class Supervisor {
         }
         hasLoggedFailure = false;
         hasLoggedFailedRestart = false;
-        log.info("This node has started again");
+        log.warn(
+                "This node has started again, and its instances get calls again. If the error has also ended threads of the application, restart the application");
     }
 
     /** Waits before a restart. Returns false if this supervisor is closed. Needs no memory. */

@@ -12,7 +12,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.ApplicationEventPublisher;
-import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 
 import tools.jackson.databind.json.JsonMapper;
@@ -38,6 +37,6 @@ public final class GossipEventsAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean(name = "gossipEventSubscriptions")
     NodeSubscriptions gossipEventSubscriptions(GossipNode node, GossipEvents events) {
-        return new NodeSubscriptions(node, SmartLifecycle.DEFAULT_PHASE, events::subscribe);
+        return new NodeSubscriptions(node, NodeSubscriptions.WITH_WEB_SERVER, events::subscribe);
     }
 }

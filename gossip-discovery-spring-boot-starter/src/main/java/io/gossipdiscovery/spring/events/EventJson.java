@@ -1,5 +1,7 @@
 package io.gossipdiscovery.spring.events;
 
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.cfg.DateTimeFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -10,10 +12,14 @@ public final class EventJson {
     private EventJson() {}
 
     /**
-     * Returns a builder with Jackson's defaults and the modules on the class path, such as
-     * Kotlin's.
+     * Returns a builder with the modules on the class path, such as Kotlin's. A time keeps its
+     * zone. A field that an older sender lacks is null or 0.
      */
     public static JsonMapper.Builder builder() {
-        return JsonMapper.builder().findAndAddModules();
+        return JsonMapper.builder()
+                .findAndAddModules()
+                .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+                .disable(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
+                .enable(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID);
     }
 }

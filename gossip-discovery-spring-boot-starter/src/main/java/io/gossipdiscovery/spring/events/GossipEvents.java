@@ -4,6 +4,7 @@ import io.gossipdiscovery.catalog.Subscription;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.messaging.Answers;
 import io.gossipdiscovery.model.messaging.EventsLost;
+import io.gossipdiscovery.model.messaging.UserEvent;
 import io.gossipdiscovery.model.text.Printable;
 import io.gossipdiscovery.node.EventQueue;
 import io.gossipdiscovery.node.Messaging;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
@@ -43,6 +45,7 @@ public final class GossipEvents {
     private final ApplicationEventPublisher listeners;
     private final Set<Class<?>> types;
     private final List<QuestionHandler<?>> handlers;
+    private final Set<Class<?>> readableTypes = ConcurrentHashMap.newKeySet();
 
     /**
      * Creates the API through which this application exchanges events and questions with others.
@@ -67,7 +70,7 @@ public final class GossipEvents {
      * Publishes an event to all applications. Returns at once.
      *
      * @throws IllegalArgumentException if {@code gossip.discovery.event-types} does not contain the
-     *     type of the event, or if the event is too large
+     *     type of the event, if Jackson cannot read that type, or if the event is too large
      * @throws IllegalStateException if the node refuses the event, because it cannot send so much
      *     or is not running
      */
@@ -77,7 +80,12 @@ public final class GossipEvents {
             throw new IllegalArgumentException(
                     "Add " + type.getName() + " to gossip.discovery.event-types");
         }
-        messaging().publish(type.getName(), json.get().writeValueAsBytes(event));
+        byte[] payload = json.get().writeValueAsBytes(event);
+        if (!readableTypes.contains(type)) {
+            read(payload, type); // fails here, instead of in all receivers
+            readableTypes.add(type);
+        }
+        messaging().publish(type.getName(), payload);
     }
 
     /**
@@ -101,13 +109,24 @@ public final class GossipEvents {
     public List<Subscription> subscribe(Messaging messaging) {
         EventQueue queue = messaging.newEventQueue("application-events");
         for (Class<?> type : types) {
-            queue.subscribe(
-                    type.getName(), event -> listeners.publishEvent(read(event.payload(), type)));
+            queue.subscribe(type.getName(), event -> receive(event, type));
         }
         queue.onEventsLost(listeners::publishEvent);
         List<Subscription> subscriptions = new ArrayList<>(List.of(queue));
         handlers.forEach(handler -> subscriptions.add(answer(messaging, handler)));
         return subscriptions;
+    }
+
+    private void receive(UserEvent received, Class<?> type) {
+        Object event;
+        try {
+            event = read(received.payload(), type);
+        } catch (IllegalArgumentException e) {
+            listeners.publishEvent(
+                    new EventsLost(received.publisher(), received.number(), received.number()));
+            throw e;
+        }
+        listeners.publishEvent(event);
     }
 
     private <Q> Subscription answer(Messaging messaging, QuestionHandler<Q> handler) {
@@ -139,9 +158,9 @@ public final class GossipEvents {
             return json.get().readValue(payload, type);
         } catch (JacksonException e) { // not passed on, because its message has text of the sender
             throw new IllegalArgumentException(
-                    "Cannot read a received "
+                    "Cannot read "
                             + type.getName()
-                            + ": "
+                            + " from JSON: "
                             + Printable.of(e.getMessage()));
         }
     }

@@ -14,6 +14,9 @@ public final class NodeSubscriptions implements SmartLifecycle {
     /** Lifecycle phase for beans that start right after the node and stop right before it. */
     public static final int WITH_NODE = GossipNode.PHASE + 1;
 
+    /** Lifecycle phase for beans that start right before the web server and stop right after it. */
+    public static final int WITH_WEB_SERVER = DEFAULT_PHASE - 4096;
+
     private final GossipNode node;
     private final int phase;
     private final Function<Messaging, List<Subscription>> subscribe;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.gossipdiscovery.model.messaging.EventsLost;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.node.GossipNode;
 
@@ -14,14 +15,19 @@ import org.junit.jupiter.api.TestInstance;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class GossipEventsTest {
@@ -37,7 +43,10 @@ class GossipEventsTest {
                 name,
                 new Class<?>[] {Shop.class},
                 "spring.jackson.property-naming-strategy=" + naming,
-                "gossip.discovery.event-types=" + PriceChanged.class.getName());
+                "gossip.discovery.event-types="
+                        + Stream.of(PriceChanged.class, Offer.class, WriteOnly.class)
+                                .map(Class::getName)
+                                .collect(Collectors.joining(",")));
     }
 
     @BeforeAll
@@ -96,6 +105,59 @@ class GossipEventsTest {
         assertThat(replies.missing()).hasSize(2);
     }
 
+    @Test
+    void anEventKeepsItsTimeZoneAndMayLackANewField() {
+        ZonedDateTime end = ZonedDateTime.parse("2026-01-01T00:30+01:00[Europe/Berlin]");
+        Queue<Offer> offers = stock.getBean(Received.class).offers;
+
+        cart.getBean(GossipEvents.class).publish(new Offer(end, 1));
+        publishJson(Offer.class, "{}");
+
+        await().atMost(LIMIT).until(() -> offers.size() == 2);
+        assertThat(offers)
+                .extracting(Offer::toString)
+                .containsExactly(new Offer(end, 1).toString(), new Offer(null, 0).toString());
+    }
+
+    @Test
+    void anEventThatCannotBeReadIsReportedAsLost() {
+        publishJson(Offer.class, "[");
+
+        await().atMost(LIMIT).until(() -> !stock.getBean(Received.class).losses.isEmpty());
+    }
+
+    @Test
+    void aTypeThatNobodyCouldReadIsRefused() {
+        assertThatThrownBy(() -> cart.getBean(GossipEvents.class).publish(new WriteOnly(1, 2)))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("Cannot read");
+    }
+
+    @Test
+    void anApplicationListensAsLongAsItsWebServerRuns() {
+        int webServer = stock.getBean("webServerStartStop", SmartLifecycle.class).getPhase();
+
+        assertThat(stock.getBean("gossipEventSubscriptions", SmartLifecycle.class).getPhase())
+                .isLessThan(webServer);
+    }
+
+    private void publishJson(Class<?> type, String json) {
+        cart.getBean(GossipNode.class)
+                .discovery()
+                .messaging()
+                .publish(type.getName(), json.getBytes(StandardCharsets.UTF_8));
+    }
+
+    record Offer(ZonedDateTime end, int cents) {}
+
+    static final class WriteOnly {
+        public final int sum;
+
+        private WriteOnly(int one, int other) {
+            sum = one + other;
+        }
+    }
+
     record PriceChanged(String productId, int price) {}
 
     record NameOf(String namePrefix) {}
@@ -116,6 +178,18 @@ class GossipEventsTest {
 
     static class Received {
         final Queue<PriceChanged> events = new ConcurrentLinkedQueue<>();
+        final Queue<Offer> offers = new ConcurrentLinkedQueue<>();
+        final Queue<EventsLost> losses = new ConcurrentLinkedQueue<>();
+
+        @EventListener
+        void add(Offer offer) {
+            offers.add(offer);
+        }
+
+        @EventListener
+        void add(EventsLost lost) {
+            losses.add(lost);
+        }
 
         @EventListener
         void add(PriceChanged event) {
