@@ -6,6 +6,7 @@ import io.gossipdiscovery.spring.events.EventJson;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.cloud.bus.ServiceMatcher;
 import org.springframework.cloud.bus.event.AckRemoteApplicationEvent;
 import org.springframework.cloud.bus.event.EnvironmentChangeRemoteApplicationEvent;
 import org.springframework.cloud.bus.event.RemoteApplicationEvent;
@@ -43,6 +44,7 @@ final class BusEventCodec {
     private static final Logger log = LoggerFactory.getLogger(GossipBusBridge.class);
 
     private final JsonMapper json;
+    private final ServiceMatcher self;
 
     /** Read at the start, so that an event that sets properties cannot allow more. */
     private final Map<Class<?>, String> forbidden = new HashMap<>(SWITCHES);
@@ -54,7 +56,8 @@ final class BusEventCodec {
      *
      * @param types the types of events that this application may create
      */
-    BusEventCodec(Collection<Class<?>> types, Environment environment) {
+    BusEventCodec(Collection<Class<?>> types, ServiceMatcher self, Environment environment) {
+        this.self = self;
         json =
                 EventJson.builder()
                         .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
@@ -88,6 +91,9 @@ final class BusEventCodec {
         }
         for (Map.Entry<Class<?>, String> entry : forbidden.entrySet()) {
             if (entry.getKey().isInstance(event)) {
+                if (self.isFromSelf(event) || !self.isForSelf(event)) {
+                    return null; // would have no effect here anyway
+                }
                 return drop(
                         "is of the type "
                                 + entry.getKey().getSimpleName()

@@ -15,6 +15,7 @@ import org.springframework.cloud.bus.BusConsumer;
 import org.springframework.cloud.bus.BusProperties;
 import org.springframework.cloud.bus.BusStreamAutoConfiguration;
 import org.springframework.cloud.bus.ConditionalOnBusEnabled;
+import org.springframework.cloud.bus.ServiceMatcher;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
@@ -36,11 +37,12 @@ public final class GossipBusAutoConfiguration {
             JsonMapper json,
             ConfigurableListableBeanFactory beans,
             BusConsumer consumer,
+            ServiceMatcher self,
             Environment environment) {
         return new GossipBusBridge(
                 node.getIfAvailable(),
                 properties.getDestination(),
-                new BusEventCodec(BusEventTypes.find(beans, json), environment),
+                new BusEventCodec(BusEventTypes.find(beans, json), self, environment),
                 consumer);
     }
 

@@ -131,6 +131,20 @@ class GossipBusTest {
     static class Greeting extends RemoteApplicationEvent {}
 
     @Test
+    void propertiesFromThisApplicationOrForAnotherCauseNoWarning(CapturedOutput output) {
+        application.run(
+                context -> {
+                    receive(
+                            context,
+                            SET_URL.replace("other", "shop"),
+                            SET_URL.replace("**", "third:**"));
+
+                    assertThat(context.getEnvironment().getProperty("payments.url")).isNull();
+                    assertThat(output.getAll()).doesNotContain("spring.cloud.bus.env.enabled");
+                });
+    }
+
+    @Test
     void theReceiverCanAllowProperties() {
         application
                 .withPropertyValues("spring.cloud.bus.env.enabled=true")
