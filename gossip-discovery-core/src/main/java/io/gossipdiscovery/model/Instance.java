@@ -17,8 +17,8 @@ import java.util.function.Predicate;
  * <p>Callers build URLs from service name, host and the metadata {@code scheme}, {@code
  * management.scheme}, {@code management.address} and {@code management.port}. If one of them is not
  * valid in a URL, or if a text exceeds its {@linkplain Limits limit}, the constructor throws an
- * {@link IllegalArgumentException}. The metadata name {@code cors} is refused, too. Nodes drop such
- * an instance if they receive it.
+ * {@link IllegalArgumentException}. The metadata name {@code cors} and a {@code weight} above
+ * 10,000 are refused, too. Nodes drop such an instance if they receive it.
  *
  * @param service the name that callers use: letters, digits, hyphens and dots. Look-ups ignore case
  * @param id unique among the instances of the service
@@ -43,6 +43,12 @@ public record Instance(
      */
     public static final String MANAGEMENT_ADDRESS = "management.address";
 
+    /**
+     * Maximum value of the metadata {@code weight}. Spring's load balancer needs memory for each
+     * unit.
+     */
+    private static final int MAX_WEIGHT = 10_000;
+
     public Instance {
         service = Limits.checkName("the service name", service);
         id = Limits.checkName("the instance id", id);
@@ -55,6 +61,10 @@ public record Instance(
         metadata = Limits.checkMetadata("metadata", metadata);
         checkUrlPart("the service name", service, UrlParts::isServiceName);
         checkUrlPart("the host of " + service, host, UrlParts::isHost);
+        if (isTooHeavy(metadata.getOrDefault("weight", ""))) {
+            throw new IllegalArgumentException(
+                    "the metadata weight of " + service + " is more than " + MAX_WEIGHT);
+        }
         if (metadata.containsKey("cors")) {
             throw new IllegalArgumentException(
                     "the metadata of "
@@ -70,6 +80,14 @@ public record Instance(
                         default -> any -> true;
                     };
             checkUrlPart(entry.getKey(), entry.getValue(), isValid);
+        }
+    }
+
+    private static boolean isTooHeavy(String weight) {
+        try {
+            return !weight.isEmpty() && Integer.parseInt(weight) > MAX_WEIGHT;
+        } catch (NumberFormatException e) {
+            return false; // callers use their default weight
         }
     }
 

@@ -80,6 +80,7 @@ class AnnouncedInstancesTest {
         "scheme, LB",
         "scheme, file",
         "cors, *",
+        "weight, 2000000000",
         "management.scheme, http://10.0.0.9/#",
         "management.port, 80/admin",
         "management.port, 65536",
@@ -127,7 +128,7 @@ class AnnouncedInstancesTest {
         "10.0.0.1, 10.0.0.2, 3f9c2a1b7d4e, true",
         "10.0.0.1, 10.0.0.2, localhost.example.org, true",
         "10.0.0.1, 10.0.0.2, fd00::7, true",
-        "10.0.0.1, 10.0.0.1, 127.0.0.1, true",
+        "10.0.0.1, 10.0.0.1, 127.0.0.1, false",
         "127.0.0.1, 127.0.0.2, localhost, true",
         "169.254.0.1, 169.254.0.2, 169.254.0.2, true",
         "169.254.0.1, 169.254.0.2, 169.254.169.254, false",
@@ -151,8 +152,8 @@ class AnnouncedInstancesTest {
 
     @Test
     void aNodePassesOnWhatItDrops() {
-        NodeId owner = new NodeId(Address.of(HOST, 7946), 1);
-        NodeId neighbor = new NodeId(Address.of(HOST, 7947), 1);
+        NodeId owner = new NodeId(Address.of("127.0.0.1", 7946), 1);
+        NodeId neighbor = new NodeId(Address.of("127.0.0.1", 7947), 1);
         TestCluster cluster = TestCluster.of(TestNode.SELF, owner);
         cluster.register(owner, Instance.of("orders", "1", "127.0.0.1", 8080));
         cluster.run(1);

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Reads the metadata of another member, without the instances that callers on this machine must not
@@ -44,21 +43,9 @@ public final class ReceivedMetadata {
         Address owner = rumor.about().address();
         Map<Instance.Key, Instance> kept = new LinkedHashMap<>();
         for (Instance instance : all.instances()) {
-            String management =
-                    instance.metadata().getOrDefault(Instance.MANAGEMENT_ADDRESS, instance.host());
-            String forbidden =
-                    Stream.of(instance.host(), management)
-                            .distinct()
-                            .filter(host -> !isAllowed(host, owner, here))
-                            .findFirst()
-                            .orElse(null);
+            String forbidden = forbiddenHost(instance, owner, here);
             if (forbidden != null) {
-                dropped.accept(
-                        "the host of "
-                                + instance.service()
-                                + " is '"
-                                + forbidden
-                                + "', which is a loopback or link-local address");
+                dropped.accept(forbidden);
             } else if (kept.putIfAbsent(instance.key(), instance) != null) {
                 dropped.accept("two instances of " + instance.service() + " have the same id");
             }
@@ -67,12 +54,32 @@ public final class ReceivedMetadata {
     }
 
     /**
-     * Returns whether the host leads to the same machine from both nodes. Otherwise, the owner
+     * Returns why a node must not use the addresses of an instance, or null if it may.
+     *
+     * @param owner the address of the node that announces the instance
+     * @param here the address of the receiver
+     */
+    public static @Nullable String forbiddenHost(Instance instance, Address owner, Address here) {
+        boolean isHost = !isAllowed(instance.host(), owner, here);
+        String host =
+                isHost ? instance.host() : instance.metadata().get(Instance.MANAGEMENT_ADDRESS);
+        if (host == null || isAllowed(host, owner, here)) {
+            return null;
+        }
+        return "the %s of %s is '%s', which is a loopback or link-local address"
+                .formatted(
+                        isHost ? "host" : "metadata " + Instance.MANAGEMENT_ADDRESS,
+                        instance.service(),
+                        host);
+    }
+
+    /**
+     * * Returns whether the host leads to the same machine from both nodes. Otherwise, the owner
      * could make callers call their own machine, or the metadata service of their cloud.
      */
     private static boolean isAllowed(String host, Address owner, Address here) {
-        boolean isSameMachine =
-                here.isLoopback() ? owner.isLoopback() : owner.withPort(here.port()).equals(here);
+        // An equal IP address would prove nothing, because the owner can advertise any.
+        boolean isSameMachine = here.isLoopback() && owner.isLoopback();
         Address ip;
         try {
             ip = Address.of(host, owner.port());

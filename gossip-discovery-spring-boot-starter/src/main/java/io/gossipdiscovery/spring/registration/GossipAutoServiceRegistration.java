@@ -184,6 +184,8 @@ public final class GossipAutoServiceRegistration
         registrations = created;
         for (GossipRegistration registration : created) {
             registration.update(registration.instance().withStatus(status()));
+            registry.forbiddenHost(registration.instance())
+                    .ifPresent(GossipAutoServiceRegistration::refuse);
             try {
                 registry.register(registration);
             } catch (IllegalArgumentException e) {
@@ -202,6 +204,15 @@ public final class GossipAutoServiceRegistration
         } else {
             log.info("Registered {}", StringUtils.collectionToDelimitedString(created, ", "));
         }
+    }
+
+    private static void refuse(String reason) {
+        throw new InvalidGossipPropertyException(
+                PREFIX + ".registration",
+                "would be ignored by all other nodes: " + reason,
+                "Set "
+                        + PREFIX
+                        + ".registration.host, or that metadata, to an address that other machines can reach. Or remove the setting.");
     }
 
     private void statusChanged() {

@@ -3,6 +3,7 @@ package io.gossipdiscovery.spring.registration;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.node.GossipNode;
+import io.gossipdiscovery.swim.membership.ReceivedMetadata;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -62,6 +63,15 @@ public final class GossipServiceRegistry
         stopping.remove(registration.instance().key());
         publish(registration);
         registered.put(registration.instance().key(), registration);
+    }
+
+    /**
+     * Returns why no other node would accept the addresses of an instance, or empty if they may.
+     */
+    Optional<String> forbiddenHost(Instance instance) {
+        return node.running()
+                .map(running -> running.self().address())
+                .map(self -> ReceivedMetadata.forbiddenHost(instance, self, self));
     }
 
     /** Publishes changes of a registration. Does nothing if it is not registered. */

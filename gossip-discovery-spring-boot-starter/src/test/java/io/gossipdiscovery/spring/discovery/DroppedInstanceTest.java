@@ -1,6 +1,7 @@
 package io.gossipdiscovery.spring.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
@@ -11,6 +12,8 @@ import io.micrometer.core.instrument.MeterRegistry;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
@@ -46,5 +49,21 @@ class DroppedInstanceTest {
                     .isGreaterThanOrEqualTo(2);
         }
         assertThat(output.getAll()).containsOnlyOnce("the host of secrets is '169.254.169.254'");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "registration.host, the host of stock",
+        "metadata.management.address, the metadata management.address of stock"
+    })
+    void anApplicationThatAllOthersWouldIgnoreDoesNotStart(String property, String message) {
+        try (Applications applications = new Applications()) {
+            assertThatThrownBy(
+                            () ->
+                                    applications.start(
+                                            "stock",
+                                            "gossip.discovery." + property + "=169.254.169.254"))
+                    .hasStackTraceContaining("would be ignored by all other nodes: " + message);
+        }
     }
 }
