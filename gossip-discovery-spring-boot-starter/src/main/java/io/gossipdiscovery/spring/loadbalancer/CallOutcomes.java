@@ -17,6 +17,7 @@ import org.springframework.cloud.client.loadbalancer.LoadBalancerLifecycle;
 import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.client.loadbalancer.RequestData;
 import org.springframework.cloud.client.loadbalancer.Response;
+import org.springframework.cloud.client.loadbalancer.RetryableRequestContext;
 import org.springframework.cloud.client.loadbalancer.TimedRequestContext;
 
 import java.net.URI;
@@ -92,7 +93,8 @@ public final class CallOutcomes implements LoadBalancerLifecycle<Object, Object,
         if (failure == null || failure == ConnectionFailure.TLS && !usesTls(called, request)) {
             return;
         }
-        if (failure != ConnectionFailure.BROKEN) {
+        boolean hasSpringRetry = request.getContext() instanceof RetryableRequestContext;
+        if (failure != ConnectionFailure.BROKEN && !hasSpringRetry) {
             resender.addFailedConnection(exception);
         }
         CatalogEntry entry = find(called).orElse(null);
@@ -102,7 +104,7 @@ public final class CallOutcomes implements LoadBalancerLifecycle<Object, Object,
         if (failure != ConnectionFailure.REFUSED && hasAnswered(called, request)) {
             return;
         }
-        if (failure == ConnectionFailure.BROKEN || ejection.isEjected(entry.instance())) {
+        if (ejection.isEjected(entry.instance())) {
             eject(called, entry, failure, exception);
         } else {
             ejectIfConfirmed(called, entry, failure, exception);

@@ -23,8 +23,8 @@ import javax.net.ssl.SSLSocket;
  * Connects to an instance to find out whether a client's failure was the instance's. Sends no
  * request. Thread-safe.
  *
- * <p>The client's exception does not tell. It may be about the target of a redirect, and some
- * clients name no address.
+ * <p>The client's exception does not tell. It may be about the target of a redirect, or about the
+ * client of a gateway that has aborted its upload.
  */
 final class ConnectionCheck {
     /** Checks that run at the same time. At the limit, the client's failure counts unchecked. */

@@ -33,6 +33,7 @@ import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestTemplate;
 import org.springframework.web.reactive.function.client.WebClient;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
@@ -237,6 +238,36 @@ class FailedCallsTest {
 
         assertThat(isEjected(once, 0)).isFalse();
         assertThat(isEjected(once, 1)).isFalse();
+    }
+
+    /**
+     * The connection may have been that of a gateway's own client, or an upload was rejected early.
+     */
+    @Test
+    void aBrokenConnectionDoesNotEjectAnInstanceThatAcceptsConnections() {
+        fail(providers.get(0).instance, new EOFException());
+
+        await().atMost(LIMIT)
+                .until(
+                        () ->
+                                once.getBean(OutlierEjection.class)
+                                                .withoutEjected(listed(once))
+                                                .size()
+                                        == 2);
+    }
+
+    @Test
+    void withSpringsRetryFeignMakesNoFurtherAttempts() {
+        ConfigurableApplicationContext both =
+                start(LONG, "spring.cloud.loadbalancer.retry.enabled=true");
+        awaitListed(both, 2);
+        providers.forEach(provider -> provider.redirects = true);
+
+        assertThatThrownBy(() -> Caller.FEIGN.in(both).apply("http://" + service + "/"))
+                .isInstanceOf(RuntimeException.class);
+
+        assertThat(providers.stream().mapToInt(provider -> provider.redirected.get()).sum())
+                .isEqualTo(2);
     }
 
     @Test

@@ -17,11 +17,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** A web server that answers with the id of its instance, and the node that registers it. */
 final class Provider implements AutoCloseable {
     final Instance instance;
     final GossipNode node;
+
+    /** If true, each request is counted and redirected to a port that refuses. */
+    volatile boolean redirects;
+
+    final AtomicInteger redirected = new AtomicInteger();
     private final HttpServer server;
     private final ExecutorService threads = Executors.newCachedThreadPool();
 
@@ -36,6 +42,13 @@ final class Provider implements AutoCloseable {
         server.createContext(
                 "/",
                 exchange -> {
+                    if (redirects) {
+                        redirected.incrementAndGet();
+                        exchange.getResponseHeaders().add("Location", "http://127.0.0.1:1/");
+                        exchange.sendResponseHeaders(302, -1);
+                        exchange.close();
+                        return;
+                    }
                     int status = exchange.getRequestURI().getPath().endsWith("/error") ? 503 : 200;
                     byte[] answer = id.getBytes(StandardCharsets.UTF_8);
                     exchange.sendResponseHeaders(status, answer.length);
