@@ -10,9 +10,8 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
+import io.gossipdiscovery.spring.loadbalancer.Clients.Answers;
 import io.gossipdiscovery.spring.node.GossipNode;
-import io.gossipdiscovery.swim.runtime.ProbeReport;
-import io.gossipdiscovery.swim.runtime.SwimListener;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -21,17 +20,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
-import org.springframework.cloud.client.loadbalancer.LoadBalanced;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Configuration;
-import org.springframework.web.client.RestClient;
-import org.springframework.web.client.RestTemplate;
-import org.springframework.web.reactive.function.client.WebClient;
 
 import java.io.EOFException;
 import java.io.IOException;
@@ -42,7 +34,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -376,45 +367,5 @@ class FailedCallsTest {
             }
         }
         return failed;
-    }
-
-    @Configuration(proxyBeanMethods = false)
-    @EnableAutoConfiguration
-    static class Clients {
-        @Bean
-        @LoadBalanced
-        @SuppressWarnings("removal")
-        RestTemplate restTemplate() {
-            return new RestTemplate();
-        }
-
-        @Bean
-        @LoadBalanced
-        RestClient.Builder restClientBuilder() {
-            return RestClient.builder();
-        }
-
-        @Bean
-        @LoadBalanced
-        WebClient.Builder webClientBuilder() {
-            return WebClient.builder();
-        }
-
-        @Bean
-        Answers answers() {
-            return new Answers();
-        }
-    }
-
-    /** Records which nodes answered a probe. */
-    static final class Answers implements SwimListener {
-        final Set<NodeId> from = ConcurrentHashMap.newKeySet();
-
-        @Override
-        public void probeEnded(ProbeReport report) {
-            if (report.isAnswered()) {
-                from.add(report.target());
-            }
-        }
     }
 }
