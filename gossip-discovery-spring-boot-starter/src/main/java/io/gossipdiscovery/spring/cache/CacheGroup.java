@@ -33,9 +33,6 @@ final class CacheGroup {
     /** Changes from all instances, this one included. */
     final RecentChanges changes = new RecentChanges();
 
-    /** Changes from other instances only. */
-    final RecentChanges remoteChanges = new RecentChanges();
-
     private final String name;
     private final Consumer<Eviction> others;
     private final Map<Object, Cache> byManager = new ConcurrentHashMap<>();
@@ -71,7 +68,7 @@ final class CacheGroup {
     void evictHere(@Nullable Object key) {
         Object evicted = pending.size() < MAX_PENDING ? key : null;
         // Recorded first, so that a running load sees that its value is stale.
-        remoteChanges.add(evicted);
+
         pending.put(evicted == null ? ALL : evicted, changes.add(evicted));
         if (!isQueued.get()) {
             isQueued.set(true);
@@ -85,7 +82,7 @@ final class CacheGroup {
 
     /** Clears the caches, and waits for that. */
     void clearNow() {
-        remoteChanges.add(null);
+
         changes.add(null);
         evictFromAll(null);
     }

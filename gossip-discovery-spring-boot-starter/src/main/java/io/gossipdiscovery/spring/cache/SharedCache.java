@@ -37,7 +37,10 @@ final class SharedCache extends TransactionAwareCacheDecorator {
      */
     private final Cache cache;
 
-    private final long remoteChangesAtStart;
+    // For an annotated method: the last change before it was called, and the thread that calls it.
+    private final long changesAtStart;
+    private final long thread = Thread.currentThread().getId();
+
     private final AtomicInteger calls = new AtomicInteger();
 
     /** The first call of this object, if that was a read. */
@@ -52,7 +55,7 @@ final class SharedCache extends TransactionAwareCacheDecorator {
         super(target);
         this.group = group;
         cache = isTransactionAware ? new TransactionAwareCacheDecorator(target) : target;
-        remoteChangesAtStart = group.remoteChanges.last();
+        changesAtStart = group.changes.last();
     }
 
     boolean isTransactionAware() {
@@ -140,10 +143,15 @@ final class SharedCache extends TransactionAwareCacheDecorator {
             return;
         }
         group.applyPending(key); // an earlier eviction must not remove this value
-        long number = group.changes.add(key);
+        boolean isOvertaken;
+        long number;
+        synchronized (group.changes) {
+            isOvertaken = group.changes.hasChanged(key, changesAtStart, thread);
+            number = group.changes.add(key);
+        }
         group.put(cache, key, value);
-        if (isAnnotated && group.remoteChanges.hasChanged(key, remoteChangesAtStart)) {
-            group.evict(getTargetCache(), key); // another instance may have written later
+        if (isAnnotated && (isOvertaken || group.changes.hasChanged(key, number))) {
+            group.evict(getTargetCache(), key); // another thread or instance may have written later
             shareEviction(key);
         } else {
             sharePut(key, value, number);

@@ -169,6 +169,17 @@ class NoStaleValueTest {
     }
 
     @Test
+    void aSlowPutDoesNotOutliveALaterChangeOnTheSameInstance() {
+        here.prices.set(
+                "shoes", 2, () -> inAnotherThread(() -> here.prices.setAndEvict("shoes", 3)));
+        assertThatBothRead(3);
+
+        here.prices.set(
+                "shoes", 4, () -> inAnotherThread(() -> here.prices.set("shoes", 5, NOTHING)));
+        assertThatBothRead(5);
+    }
+
+    @Test
     void aStuckListenerDelaysNoEviction() {
         CompletableFuture<Void> release = new CompletableFuture<>();
         node(there).messaging().subscribe("slow", event -> release.join());
