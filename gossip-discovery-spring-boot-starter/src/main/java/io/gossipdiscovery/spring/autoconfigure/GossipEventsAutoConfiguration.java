@@ -31,7 +31,10 @@ public final class GossipEventsAutoConfiguration {
             GossipDiscoveryProperties properties,
             ObjectProvider<QuestionHandler<?>> handlers) {
         return new GossipEvents(
-                node, listeners, properties.eventTypes(), handlers.orderedStream().toList());
+                node,
+                listeners,
+                properties.eventTypes(),
+                () -> handlers.orderedStream().iterator());
     }
 
     @Bean

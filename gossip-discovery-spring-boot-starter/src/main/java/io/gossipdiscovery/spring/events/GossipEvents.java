@@ -44,7 +44,7 @@ public final class GossipEvents {
             SingletonSupplier.of(() -> EventJson.builder().build());
     private final ApplicationEventPublisher listeners;
     private final Set<Class<?>> types;
-    private final List<QuestionHandler<?>> handlers;
+    private final Iterable<QuestionHandler<?>> handlers;
     private final Set<Class<?>> readableTypes = ConcurrentHashMap.newKeySet();
 
     /**
@@ -52,18 +52,19 @@ public final class GossipEvents {
      *
      * @param listeners Spring's publisher, which is given each received event
      * @param types types of events that this application publishes and receives
-     * @param handlers the beans that answer questions of other applications
+     * @param handlers the beans that answer questions of other applications. Read only by {@link
+     *     #subscribe}, because they may depend on this object
      */
     public GossipEvents(
             GossipNode node,
             ApplicationEventPublisher listeners,
             Collection<Class<?>> types,
-            List<QuestionHandler<?>> handlers) {
+            Iterable<QuestionHandler<?>> handlers) {
         this.node = node;
 
         this.listeners = listeners;
         this.types = Set.copyOf(types);
-        this.handlers = List.copyOf(handlers);
+        this.handlers = handlers;
     }
 
     /**
@@ -75,7 +76,8 @@ public final class GossipEvents {
      *     or is not running
      */
     public void publish(Object event) {
-        Class<?> type = event.getClass();
+        Class<?> type =
+                event instanceof Enum<?> constant ? constant.getDeclaringClass() : event.getClass();
         if (!types.contains(type)) {
             throw new IllegalArgumentException(
                     "Add " + type.getName() + " to gossip.discovery.event-types");

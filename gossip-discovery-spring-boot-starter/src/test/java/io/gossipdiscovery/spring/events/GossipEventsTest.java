@@ -170,8 +170,10 @@ class GossipEventsTest {
             return new Received();
         }
 
+        /** A handler may depend on a bean that publishes events. */
         @Bean
-        QuestionHandler<NameOf> name(@Value("${spring.application.name}") String name) {
+        QuestionHandler<NameOf> name(
+                @Value("${spring.application.name}") String name, GossipEvents unused) {
             return new QuestionHandler<>(NameOf.class, asked -> asked.namePrefix() + " " + name);
         }
     }
