@@ -24,17 +24,22 @@ import org.springframework.cloud.client.loadbalancer.CompletionContext;
 import org.springframework.cloud.client.loadbalancer.CompletionContext.Status;
 import org.springframework.cloud.client.loadbalancer.DefaultRequest;
 import org.springframework.cloud.client.loadbalancer.DefaultResponse;
+import org.springframework.cloud.client.loadbalancer.RequestData;
+import org.springframework.cloud.client.loadbalancer.RequestDataContext;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpStatusCode;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
+import org.springframework.mock.http.client.MockClientHttpRequest;
 import org.springframework.web.client.RestClient;
 
-import java.io.EOFException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+
+import javax.net.ssl.SSLException;
 
 /**
  * The endpoints of the actuator over HTTP. Two applications, {@code shop} and {@code stock}, run
@@ -199,8 +204,9 @@ class ActuatorTest {
     void theEndpointExplainsWhyAnInstanceIsEjected() {
         ServiceInstance called = shop.getBean(DiscoveryClient.class).getInstances("stock").get(0);
         CallOutcomes outcomes = shop.getBean(CallOutcomes.class);
-        outcomes.onComplete(outcome(Status.FAILED, new EOFException(), called));
+        outcomes.onComplete(outcome(Status.FAILED, new SSLException("stock has no TLS"), called));
 
+        await().atMost(LIMIT).until(() -> get(shop, "gossip").contains("\"kind\":\"EJECTED\""));
         String json = get(shop, "gossip");
         assertThat(JsonPath.<Map<String, Object>>read(json, "$.services.stock[0]"))
                 .containsEntry("state", "EJECTED")
@@ -208,9 +214,9 @@ class ActuatorTest {
                 .extractingByKey("ejection", MAP)
                 .containsOnlyKeys("since", "until", "failures", "reason")
                 .containsEntry("failures", 1)
-                .containsEntry("reason", "BROKEN");
+                .containsEntry("reason", "TLS");
         assertThat(JsonPath.<List<String>>read(json, "$.events[?(@.kind == 'EJECTED')].reason"))
-                .containsExactly("BROKEN");
+                .containsExactly("TLS");
         assertThat(
                         JsonPath.<Map<String, Object>>read(
                                 get(shop, "gossip/" + called.getInstanceId()), "$.calls"))
@@ -224,8 +230,12 @@ class ActuatorTest {
 
     private static CompletionContext<Object, ServiceInstance, Object> outcome(
             Status status, @Nullable Throwable exception, ServiceInstance called) {
+        var call = new RequestData(new MockClientHttpRequest(HttpMethod.GET, "https://stock/"));
         return new CompletionContext<>(
-                status, exception, new DefaultRequest<>(), new DefaultResponse(called));
+                status,
+                exception,
+                new DefaultRequest<>(new RequestDataContext(call)),
+                new DefaultResponse(called));
     }
 
     @Test
