@@ -196,8 +196,13 @@ final class Callers implements AutoCloseable {
     private void addFeign(String name, Client library) {
         LoadBalancerClient balancer = servlet.getBean(LoadBalancerClient.class);
         LoadBalancerClientFactory factory = servlet.getBean(LoadBalancerClientFactory.class);
+        // Spring Cloud OpenFeign chooses its client by this setting.
+        boolean hasRetry =
+                servlet.getEnvironment()
+                        .getRequiredProperty(
+                                "spring.cloud.loadbalancer.retry.enabled", Boolean.class);
         LoadBalancedRetryFactory retry =
-                servlet.getBeanProvider(LoadBalancedRetryFactory.class).getIfAvailable();
+                hasRetry ? servlet.getBean(LoadBalancedRetryFactory.class) : null;
         Client balanced =
                 retry == null
                         ? new FeignBlockingLoadBalancerClient(library, balancer, factory, List.of())
