@@ -1,6 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
-         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd"
+         child.project.url.inherit.append.path="false">
     <modelVersion>4.0.0</modelVersion>
 
     <groupId>io.gossipdiscovery</groupId>
@@ -10,6 +11,7 @@
 
     <name>gossip-discovery</name>
     <description>Service discovery for Spring Boot with no server to run: the applications find each other by gossip.</description>
+    <url>${release.url}</url>
 
     <licenses>
         <license>
@@ -17,6 +19,20 @@
             <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
         </license>
     </licenses>
+
+    <developers>
+        <developer>
+            <name>${release.owner}</name>
+            <email>${release.email}</email>
+        </developer>
+    </developers>
+
+    <scm child.scm.connection.inherit.append.path="false" child.scm.developerConnection.inherit.append.path="false"
+         child.scm.url.inherit.append.path="false">
+        <connection>scm:git:${release.url}.git</connection>
+        <developerConnection>scm:git:${release.url}.git</developerConnection>
+        <url>${release.url}</url>
+    </scm>
 
     <!-- The other modules are in the profile "all". -->
     <modules>
@@ -26,6 +42,15 @@
     </modules>
 
     <properties>
+        <!-- The web address of the Git repository, and who publishes it. A release needs all three, see RELEASING.md. -->
+        <release.url/>
+        <release.owner/>
+        <release.email/>
+        <!-- A release must keep the API of the latest earlier release whose version matches this pattern. -->
+        <release.compatible-with>.*</release.compatible-with>
+        <!-- A module is published only if it sets this to false. The parent is not, because published POMs are flattened. -->
+        <maven.deploy.skip>true</maven.deploy.skip>
+
         <maven.compiler.release>17</maven.compiler.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <!-- Fixed, so that the same sources make the same bytes. -->
@@ -33,8 +58,18 @@
         <!-- Off under a JDK newer than the one we compile for: see the profile at the end. -->
         <warnings.fail>true</warnings.fail>
         <lint>all</lint>
+        <!-- If true, the build neither checks nor makes the Javadoc. -->
+        <maven.javadoc.skip>false</maven.javadoc.skip>
         <!-- Tests with @Tag("slow") run in .ci/run only. -Dtest.excluded= runs them too. -->
         <test.excluded>slow</test.excluded>
+        <!-- The tests on Spring Boot 3 run only with ./dev boot3. -->
+        <boot3.skip>true</boot3.skip>
+        <!-- The files below src that a module for Spring Boot 3 copies from its original. -->
+        <boot3.included>**</boot3.included>
+        <boot3.excluded/>
+        <!-- Many tests cause errors on purpose, so their output goes to target/*-reports/CLASS-output.txt.
+             -Dmaven.test.redirectTestOutputToFile=false prints it instead. -->
+        <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
         <!-- Most tests are over before the second compiler pays off. The simulator turns it on again. -->
         <test.jit>-XX:TieredStopAtLevel=1</test.jit>
         <!-- Without nodelay, the JDK's web server needs 40 ms for each call.
@@ -48,6 +83,9 @@
         <!-- What we build against. Kept here and never in what users inherit: see flatten-maven-plugin below. -->
         <spring-boot.version>4.2.0</spring-boot.version>
         <spring-cloud.version>2026.0.0</spring-cloud.version>
+        <!-- The same for the modules for Spring Boot 3. -->
+        <boot3.spring-boot.version>3.5.16</boot3.spring-boot.version>
+        <boot3.spring-cloud.version>2025.0.0</boot3.spring-cloud.version>
         <jmh.version>1.37</jmh.version>
         <archunit.version>1.5.0</archunit.version>
         <picocli.version>4.7.7</picocli.version>
@@ -56,20 +94,31 @@
         <nullaway.version>0.12.12</nullaway.version>
 
         <!-- What we build with. -->
+        <antrun-plugin.version>3.1.0</antrun-plugin.version>
+        <build-helper-plugin.version>3.6.2</build-helper-plugin.version>
+        <checkstyle-plugin.version>3.6.0</checkstyle-plugin.version>
+        <!-- The last that runs on JDK 17. -->
+        <checkstyle.version>12.3.1</checkstyle.version>
         <clean-plugin.version>3.5.0</clean-plugin.version>
         <compiler-plugin.version>3.15.0</compiler-plugin.version>
+        <cyclonedx-plugin.version>2.9.3</cyclonedx-plugin.version>
         <deploy-plugin.version>3.1.4</deploy-plugin.version>
         <enforcer-plugin.version>3.6.3</enforcer-plugin.version>
         <exec-plugin.version>3.5.1</exec-plugin.version>
         <!-- 1.9.0 needs Maven 3.9. -->
         <flatten-plugin.version>1.8.0</flatten-plugin.version>
+        <gpg-plugin.version>3.2.8</gpg-plugin.version>
         <install-plugin.version>3.1.4</install-plugin.version>
+        <japicmp-plugin.version>0.26.5</japicmp-plugin.version>
         <jar-plugin.version>3.5.1</jar-plugin.version>
+        <javadoc-plugin.version>3.12.0</javadoc-plugin.version>
         <resources-plugin.version>3.5.0</resources-plugin.version>
         <shade-plugin.version>3.6.2</shade-plugin.version>
+        <source-plugin.version>3.4.0</source-plugin.version>
         <!-- 3.10 and later refuse the formatter below under JDK 25. -->
         <spotless-plugin.version>3.9.0</spotless-plugin.version>
         <surefire.version>3.5.6</surefire.version>
+        <versions-plugin.version>2.18.0</versions-plugin.version>
         <!-- The last that runs on JDK 17; it knows JDK 25's compiler too. -->
         <google-java-format.version>1.28.0</google-java-format.version>
     </properties>
@@ -108,7 +157,17 @@
             </dependency>
             <dependency>
                 <groupId>io.gossipdiscovery</groupId>
+                <artifactId>gossip-discovery-spring-boot3-starter</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.gossipdiscovery</groupId>
                 <artifactId>gossip-discovery-spring-cloud-bus</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.gossipdiscovery</groupId>
+                <artifactId>gossip-discovery-spring-boot3-cloud-bus</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>
@@ -125,6 +184,16 @@
     </dependencyManagement>
 
     <build>
+        <resources>
+            <resource>
+                <directory>src/main/resources</directory>
+            </resource>
+            <!-- Puts our license into each jar, see maven-resources-plugin below. -->
+            <resource>
+                <directory>${project.build.directory}/license</directory>
+            </resource>
+        </resources>
+
         <pluginManagement>
             <plugins>
                 <plugin>
@@ -216,6 +285,166 @@
                     <artifactId>spring-boot-maven-plugin</artifactId>
                     <version>${spring-boot.version}</version>
                 </plugin>
+                <plugin>
+                    <groupId>org.codehaus.mojo</groupId>
+                    <artifactId>versions-maven-plugin</artifactId>
+                    <version>${versions-plugin.version}</version>
+                    <configuration>
+                        <generateBackupPoms>false</generateBackupPoms>
+                    </configuration>
+                </plugin>
+                <!-- The next two plugins build a module for Spring Boot 3 from the sources of the module ${boot3.original}.
+                     A file in the module's own src replaces the original with the same path. See CONTRIBUTING.md. -->
+                <plugin>
+                    <groupId>org.apache.maven.plugins</groupId>
+                    <artifactId>maven-antrun-plugin</artifactId>
+                    <version>${antrun-plugin.version}</version>
+                    <executions>
+                        <execution>
+                            <id>copy-sources</id>
+                            <phase>generate-sources</phase>
+                            <goals>
+                                <goal>run</goal>
+                            </goals>
+                            <configuration>
+                                <target>
+                                    <delete dir="${project.build.directory}/copied"/>
+                                    <copy todir="${project.build.directory}/copied">
+                                        <fileset dir="${boot3.original}/src" includes="${boot3.included}" excludes="${boot3.excluded}">
+                                            <present present="srconly" targetdir="${project.basedir}/src"/>
+                                        </fileset>
+                                    </copy>
+                                    <replace dir="${project.build.directory}/copied" encoding="UTF-8"
+                                             includes="**/*.java,**/*.factories,**/*.imports"
+                                             replacefilterfile="${maven.multiModuleProjectDirectory}/extensions/spring-boot3-starter/moved-classes.properties"/>
+                                    <!-- Spring Boot 3 knows an optional parameter of an endpoint only by Spring's annotation. -->
+                                    <replace dir="${project.build.directory}/copied" encoding="UTF-8" includes="main/**/*Endpoint.java"
+                                             token="org.jspecify.annotations.Nullable" value="org.springframework.lang.Nullable"/>
+                                </target>
+                            </configuration>
+                        </execution>
+                    </executions>
+                </plugin>
+                <plugin>
+                    <groupId>org.codehaus.mojo</groupId>
+                    <artifactId>build-helper-maven-plugin</artifactId>
+                    <version>${build-helper-plugin.version}</version>
+                    <executions>
+                        <execution>
+                            <id>copied-main</id>
+                            <phase>generate-sources</phase>
+                            <goals>
+                                <goal>add-source</goal>
+                                <goal>add-resource</goal>
+                            </goals>
+                            <configuration>
+                                <sources>${project.build.directory}/copied/main/java</sources>
+                                <resources>
+                                    <resource>
+                                        <directory>${project.build.directory}/copied/main/resources</directory>
+                                    </resource>
+                                </resources>
+                            </configuration>
+                        </execution>
+                        <execution>
+                            <id>copied-test</id>
+                            <phase>generate-test-sources</phase>
+                            <goals>
+                                <goal>add-test-source</goal>
+                                <goal>add-test-resource</goal>
+                            </goals>
+                            <configuration>
+                                <sources>${project.build.directory}/copied/test/java</sources>
+                                <resources>
+                                    <resource>
+                                        <directory>${project.build.directory}/copied/test/resources</directory>
+                                    </resource>
+                                </resources>
+                            </configuration>
+                        </execution>
+                    </executions>
+                </plugin>
+                <!-- Fails if a package, type or member of the API has no comment. Javadoc's own check for this
+                     would also demand a tag for each parameter and result. -->
+                <plugin>
+                    <groupId>org.apache.maven.plugins</groupId>
+                    <artifactId>maven-checkstyle-plugin</artifactId>
+                    <version>${checkstyle-plugin.version}</version>
+                    <dependencies>
+                        <dependency>
+                            <groupId>com.puppycrawl.tools</groupId>
+                            <artifactId>checkstyle</artifactId>
+                            <version>${checkstyle.version}</version>
+                        </dependency>
+                    </dependencies>
+                    <executions>
+                        <execution>
+                            <id>api-comments</id>
+                            <phase>prepare-package</phase>
+                            <goals>
+                                <goal>check</goal>
+                            </goals>
+                            <configuration>
+                                <skip>${maven.javadoc.skip}</skip>
+                                <excludes>**/internal/**</excludes>
+                                <includeResources>false</includeResources>
+                                <includeTestResources>false</includeTestResources>
+                                <checkstyleRules>
+                                    <module name="Checker">
+                                        <module name="TreeWalker">
+                                            <module name="MissingJavadocPackage"/>
+                                            <module name="MissingJavadocType">
+                                                <property name="scope" value="protected"/>
+                                            </module>
+                                            <module name="MissingJavadocMethod">
+                                                <property name="scope" value="protected"/>
+                                            </module>
+                                            <module name="JavadocVariable">
+                                                <property name="accessModifiers" value="public,protected"/>
+                                            </module>
+                                        </module>
+                                    </module>
+                                </checkstyleRules>
+                            </configuration>
+                        </execution>
+                    </executions>
+                </plugin>
+                <!-- Makes the Javadoc of the API, without network access. Fails on a broken link or bad HTML. -->
+                <plugin>
+                    <groupId>org.apache.maven.plugins</groupId>
+                    <artifactId>maven-javadoc-plugin</artifactId>
+                    <version>${javadoc-plugin.version}</version>
+                    <configuration>
+                        <sourceFileExcludes>
+                            <exclude>**/internal/**</exclude>
+                        </sourceFileExcludes>
+                        <!-- Lets Javadoc resolve the imports of internal types. -->
+                        <additionalDependencies>
+                            <dependency>
+                                <groupId>${project.groupId}</groupId>
+                                <artifactId>${project.artifactId}</artifactId>
+                                <version>${project.version}</version>
+                            </dependency>
+                        </additionalDependencies>
+                        <doclint>all,-missing</doclint>
+                        <failOnWarnings>${warnings.fail}</failOnWarnings>
+                        <detectJavaApiLink>false</detectJavaApiLink>
+                        <!-- We have no module-info.java. -->
+                        <legacyMode>true</legacyMode>
+                        <locale>en</locale>
+                        <bottom>Apache License 2.0</bottom>
+                        <quiet>true</quiet>
+                        <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+                    </configuration>
+                    <executions>
+                        <execution>
+                            <id>api-javadoc</id>
+                            <goals>
+                                <goal>jar</goal>
+                            </goals>
+                        </execution>
+                    </executions>
+                </plugin>
                 <!-- Published modules install a POM without parent and dependencyManagement, only plain dependencies:
                      our pins (Netty, Boot, Cloud) are this build's business, and users' own BOMs decide for them. -->
                 <plugin>
@@ -299,14 +528,29 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-failsafe-plugin</artifactId>
             </plugin>
-            <!-- The parent is not deployed, because published POMs are flattened. -->
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-deploy-plugin</artifactId>
-                <inherited>false</inherited>
-                <configuration>
-                    <skip>true</skip>
-                </configuration>
+                <artifactId>maven-resources-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>license</id>
+                        <phase>generate-resources</phase>
+                        <goals>
+                            <goal>copy-resources</goal>
+                        </goals>
+                        <configuration>
+                            <outputDirectory>${project.build.directory}/license/META-INF</outputDirectory>
+                            <resources>
+                                <resource>
+                                    <directory>${maven.multiModuleProjectDirectory}</directory>
+                                    <includes>
+                                        <include>LICENSE</include>
+                                    </includes>
+                                </resource>
+                            </resources>
+                        </configuration>
+                    </execution>
+                </executions>
             </plugin>
         </plugins>
     </build>
@@ -321,9 +565,12 @@
                 </property>
             </activation>
             <modules>
-                <module>gossip-discovery-spring-cloud-bus</module>
-                <module>gossip-discovery-test</module>
-                <module>gossip-discovery-cli</module>
+                <module>extensions/bom</module>
+                <module>extensions/spring-cloud-bus</module>
+                <module>extensions/spring-boot3-starter</module>
+                <module>extensions/spring-boot3-cloud-bus</module>
+                <module>extensions/test</module>
+                <module>extensions/cli</module>
                 <module>testing/simulator</module>
                 <module>testing/fuzzing</module>
                 <module>testing/network-tests</module>
@@ -342,6 +589,7 @@
             </activation>
             <properties>
                 <maven.test.skip>true</maven.test.skip>
+                <maven.javadoc.skip>true</maven.javadoc.skip>
                 <spotless.check.skip>true</spotless.check.skip>
             </properties>
             <build>
@@ -352,7 +600,7 @@
         <profile>
             <id>report</id>
             <properties>
-                <test>SimulationReportTest#writeReport</test>
+                <test>SimulationReportTest</test>
                 <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
                 <test.jvm>-Xmx6g -Dsim.report=true</test.jvm>
             </properties>
@@ -406,6 +654,16 @@
                 </pluginManagement>
             </build>
         </profile>
+        <!-- Runs the tests on Spring Boot 3: ./dev boot3 -->
+        <profile>
+            <id>boot3</id>
+            <modules>
+                <module>testing/boot3-tests</module>
+            </modules>
+            <properties>
+                <boot3.skip>false</boot3.skip>
+            </properties>
+        </profile>
         <!-- Tests in a browser, see CONTRIBUTING.md. Other builds do not download their libraries. -->
         <profile>
             <id>browser</id>
@@ -413,6 +671,14 @@
                 <module>testing/browser-tests</module>
             </modules>
         </profile>
+        <!-- Tests beside real Eureka, Consul and Config servers: ./dev registry -->
+        <profile>
+            <id>registry</id>
+            <modules>
+                <module>testing/registry-tests</module>
+            </modules>
+        </profile>
+
         <!-- What the benchmarks compare us with, see docs/reference/benchmarks.md. Other builds do not download it. -->
         <profile>
             <id>bench</id>
@@ -420,6 +686,151 @@
                 <module>benchmarks/peers</module>
                 <module>benchmarks/libraries</module>
             </modules>
+        </profile>
+        <!-- Tests a release, and the example of the README: ./dev publishing -->
+        <profile>
+            <id>publishing</id>
+            <modules>
+                <module>testing/publishing-tests</module>
+            </modules>
+        </profile>
+        <!-- `mvn -Prelease deploy` writes what Maven Central asks for to target/release. It uploads nothing, see RELEASING.md. -->
+        <profile>
+            <id>release</id>
+            <properties>
+                <altDeploymentRepository>release::file:${maven.multiModuleProjectDirectory}/target/release</altDeploymentRepository>
+                <deployAtEnd>true</deployAtEnd>
+                <maven.install.skip>true</maven.install.skip>
+                <cyclonedx.skip>${maven.deploy.skip}</cyclonedx.skip>
+                <gpg.skip>${maven.deploy.skip}</gpg.skip>
+                <japicmp.skip>${maven.deploy.skip}</japicmp.skip>
+                <maven.source.skip>${maven.deploy.skip}</maven.source.skip>
+            </properties>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-enforcer-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>owner</id>
+                                <goals>
+                                    <goal>enforce</goal>
+                                </goals>
+                                <configuration>
+                                    <rules>
+                                        <requireProperty>
+                                            <property>release.url</property>
+                                            <regex>https://\S+[^/\s]</regex>
+                                            <regexMessage>A release needs the web address of the Git repository, such as https://HOST/OWNER/NAME. Set the property release.url, see RELEASING.md.</regexMessage>
+                                        </requireProperty>
+                                        <requireProperty>
+                                            <property>release.owner</property>
+                                            <regex>\S.*</regex>
+                                            <regexMessage>A release needs the name of the owner. Set the property release.owner, see RELEASING.md.</regexMessage>
+                                        </requireProperty>
+                                        <requireProperty>
+                                            <property>release.email</property>
+                                            <regex>\S+@\S+</regex>
+                                            <regexMessage>A release needs the email address of the owner. Set the property release.email, see RELEASING.md.</regexMessage>
+                                        </requireProperty>
+                                    </rules>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-resources-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>license-for-javadoc</id>
+                                <phase>prepare-package</phase>
+                                <goals>
+                                    <goal>copy-resources</goal>
+                                </goals>
+                                <configuration>
+                                    <outputDirectory>${project.build.directory}/reports/apidocs/META-INF</outputDirectory>
+                                    <resources>
+                                        <resource>
+                                            <directory>${maven.multiModuleProjectDirectory}</directory>
+                                            <includes>
+                                                <include>LICENSE</include>
+                                            </includes>
+                                        </resource>
+                                    </resources>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-source-plugin</artifactId>
+                        <version>${source-plugin.version}</version>
+                        <executions>
+                            <execution>
+                                <goals>
+                                    <goal>jar-no-fork</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <!-- The software bill of materials (SBOM) of each jar. -->
+                    <plugin>
+                        <groupId>org.cyclonedx</groupId>
+                        <artifactId>cyclonedx-maven-plugin</artifactId>
+                        <version>${cyclonedx-plugin.version}</version>
+                        <configuration>
+                            <outputFormat>json</outputFormat>
+                        </configuration>
+                        <executions>
+                            <execution>
+                                <goals>
+                                    <goal>makeBom</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <!-- Fails if the API breaks that of the previous release. Does nothing if there is none. -->
+                    <plugin>
+                        <groupId>com.github.siom79.japicmp</groupId>
+                        <artifactId>japicmp-maven-plugin</artifactId>
+                        <version>${japicmp-plugin.version}</version>
+                        <configuration>
+                            <parameter>
+                                <oldVersionPattern>${release.compatible-with}</oldVersionPattern>
+                                <ignoreMissingOldVersion>true</ignoreMissingOldVersion>
+                                <excludes>
+                                    <exclude>*.internal</exclude>
+                                </excludes>
+                                <postAnalysisScript>${maven.multiModuleProjectDirectory}/.mvn/allowed-api-changes.groovy</postAnalysisScript>
+                                <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
+                                <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
+                                <onlyModified>true</onlyModified>
+                            </parameter>
+                        </configuration>
+                        <executions>
+                            <execution>
+                                <goals>
+                                    <goal>cmp</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-gpg-plugin</artifactId>
+                        <version>${gpg-plugin.version}</version>
+                        <executions>
+                            <execution>
+                                <goals>
+                                    <goal>sign</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
         </profile>
         <!-- Newer compilers know warnings that JDK 17 cannot be asked about, so only the baseline fails on them. -->
         <profile>

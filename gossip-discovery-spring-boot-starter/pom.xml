@@ -16,6 +16,7 @@
 
     <properties>
         <automatic.module.name>io.gossipdiscovery.spring</automatic.module.name>
+        <maven.deploy.skip>false</maven.deploy.skip>
         <!-- Without "processing": it warns of every annotation that our two processors do not claim. -->
         <lint>all,-processing</lint>
     </properties>
@@ -99,6 +100,18 @@
                 </exclusion>
             </exclusions>
         </dependency>
+        <!-- Only to compile: Surefire leaves it out. The registry tests use it. -->
+        <dependency>
+            <groupId>org.springframework.cloud</groupId>
+            <artifactId>spring-cloud-config-client</artifactId>
+            <optional>true</optional>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
         <dependency>
             <groupId>jakarta.servlet</groupId>
             <artifactId>jakarta.servlet-api</artifactId>
@@ -172,11 +185,11 @@
             <artifactId>caffeine</artifactId>
             <scope>test</scope>
         </dependency>
-        <!-- For the retries of blocking clients. -->
+        <!-- For tests of retries. Also to compile, because a type of the Config client carries its annotation. -->
         <dependency>
             <groupId>org.springframework.retry</groupId>
             <artifactId>spring-retry</artifactId>
-            <scope>test</scope>
+            <optional>true</optional>
         </dependency>
         <!-- For the test that our beans live beside another registry. -->
         <dependency>
@@ -201,6 +214,7 @@
                     <forkCount>2</forkCount>
                     <classpathDependencyExcludes>
                         <exclude>org.springframework.cloud:spring-cloud-gateway-server-webmvc</exclude>
+                        <exclude>org.springframework.cloud:spring-cloud-config-client</exclude>
                     </classpathDependencyExcludes>
                 </configuration>
             </plugin>
@@ -224,6 +238,14 @@
             <plugin>
                 <groupId>org.codehaus.mojo</groupId>
                 <artifactId>flatten-maven-plugin</artifactId>
+            </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-checkstyle-plugin</artifactId>
+            </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-javadoc-plugin</artifactId>
             </plugin>
         </plugins>
     </build>

@@ -16,7 +16,6 @@
 
     <properties>
         <automatic.module.name>io.gossipdiscovery.sample</automatic.module.name>
-        <maven.deploy.skip>true</maven.deploy.skip>
         <!-- What the tests hand to the JVM of each instance. -->
         <sample.jvm/>
     </properties>
@@ -86,7 +85,7 @@
     </build>
 
     <profiles>
-        <!-- The same, processed ahead of time and started with -Dspring.aot.enabled=true: mvn -Paot -pl sample-app -am verify -->
+        <!-- The same, processed ahead of time and started with -Dspring.aot.enabled=true: ./dev aot -->
         <profile>
             <id>aot</id>
             <properties>

@@ -17,7 +17,6 @@
 
     <properties>
         <automatic.module.name>io.gossipdiscovery.bench.app</automatic.module.name>
-        <maven.deploy.skip>true</maven.deploy.skip>
     </properties>
 
     <dependencies>

@@ -17,7 +17,6 @@
 
     <properties>
         <automatic.module.name>io.gossipdiscovery.bench.libraries</automatic.module.name>
-        <maven.deploy.skip>true</maven.deploy.skip>
         <!-- Dependencies of the other libraries have conflicting versions. -->
         <enforcer.skip>true</enforcer.skip>
 

@@ -25,7 +25,6 @@
 
     <properties>
         <automatic.module.name>io.gossipdiscovery.bench.peers</automatic.module.name>
-        <maven.deploy.skip>true</maven.deploy.skip>
         <!-- Dependencies of the other clients have conflicting versions. -->
         <enforcer.skip>true</enforcer.skip>
     </properties>

@@ -19,7 +19,6 @@
         <!-- Without "processing", which warns about every annotation that JMH does not process. -->
         <lint>all,-processing</lint>
         <automatic.module.name>io.gossipdiscovery.bench</automatic.module.name>
-        <maven.deploy.skip>true</maven.deploy.skip>
         <!-- Names of benchmarks, separated by commas. See docs/reference/benchmarks.md. -->
         <bench>all</bench>
         <!-- How often to repeat each measurement. If empty, each benchmark uses its usual number. -->

@@ -82,7 +82,7 @@ groups:
       - alert: GossipPacketsRejected
         expr: |
           sum by (gossip_cluster, namespace, job, instance, reason) (
-            rate(gossip_rejected_total{reason!~"empty|foreign|own_address|stale|unknown_member|wrong_generation"}[5m])
+            rate(gossip_rejected_total{reason!~"empty|foreign|own_address|stale|unknown_member|unknown_message|wrong_generation"}[5m])
           ) > 0
         for: 10m
         labels:

@@ -17,7 +17,6 @@
 
     <properties>
         <automatic.module.name>io.gossipdiscovery.browser</automatic.module.name>
-        <maven.deploy.skip>true</maven.deploy.skip>
         <!-- -Dpictures writes the pictures of the documentation again. -->
         <pictures>false</pictures>
     </properties>
@@ -89,6 +88,8 @@
                 <configuration>
                     <!-- Ignores -DskipTests, so that these tests can run without the unit tests. -->
                     <skipTests>false</skipTests>
+                    <!-- If a tool is missing, the tests print why they are skipped. -->
+                    <redirectTestOutputToFile>false</redirectTestOutputToFile>
                     <systemPropertyVariables>
                         <sample.jar>${project.basedir}/../../sample-app/target/sample-app.jar</sample.jar>
                         <pictures>${pictures}</pictures>

@@ -17,8 +17,7 @@
 
     <properties>
         <automatic.module.name>io.gossipdiscovery.fuzzing</automatic.module.name>
-        <maven.deploy.skip>true</maven.deploy.skip>
-        <!-- How long each test looks for new input with: mvn -Pfuzz -DskipTests -pl testing/fuzzing -am verify -->
+        <!-- How long each test looks for new input with: ./dev fuzz -->
         <fuzz.duration>40s</fuzz.duration>
     </properties>
 
@@ -78,6 +77,7 @@
                             <skipTests>false</skipTests>
                             <!-- Jazzer runs one test in a process. -->
                             <reuseForks>false</reuseForks>
+                            <forkCount>2</forkCount>
                             <environmentVariables>
                                 <JAZZER_HOOKS>1</JAZZER_HOOKS>
                                 <JAZZER_FUZZ>1</JAZZER_FUZZ>

@@ -17,8 +17,7 @@
 
     <properties>
         <automatic.module.name>io.gossipdiscovery.integration</automatic.module.name>
-        <maven.deploy.skip>true</maven.deploy.skip>
-        <!-- The tests start about twenty applications and call each HTTP client with each fault, which takes three minutes. Run them with: mvn -Pintegration -DskipTests -pl testing/integration-tests -am verify -->
+        <!-- The tests start about twenty applications and call each HTTP client with each fault, which takes three minutes. Run them with: ./dev integration -->
         <integration.skip>true</integration.skip>
     </properties>
 
@@ -118,6 +117,11 @@
         <dependency>
             <groupId>org.springframework.retry</groupId>
             <artifactId>spring-retry</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.micrometer</groupId>
+            <artifactId>micrometer-registry-prometheus</artifactId>
             <scope>test</scope>
         </dependency>
         <dependency>

@@ -17,8 +17,7 @@
 
     <properties>
         <automatic.module.name>io.gossipdiscovery.network</automatic.module.name>
-        <maven.deploy.skip>true</maven.deploy.skip>
-        <!-- The tests take minutes and need privileges. Run them with: mvn -Pnetwork -DskipTests -pl testing/network-tests -am verify -->
+        <!-- The tests take minutes and need privileges. Run them with: ./dev network -->
         <network.skip>true</network.skip>
         <!-- If true, the tests fail instead of being skipped if this machine cannot run them. -->
         <network.required>false</network.required>
@@ -55,6 +54,8 @@
                 <configuration>
                     <!-- Ignores -DskipTests, so that these tests can run without the unit tests. -->
                     <skipTests>${network.skip}</skipTests>
+                    <!-- If a tool is missing, the tests print why they are skipped. -->
+                    <redirectTestOutputToFile>false</redirectTestOutputToFile>
                     <systemPropertyVariables>
                         <network.required>${network.required}</network.required>
                     </systemPropertyVariables>

@@ -18,7 +18,6 @@
     <properties>
         <test.jit>-XX:+TieredCompilation</test.jit>
         <automatic.module.name>io.gossipdiscovery.sim</automatic.module.name>
-        <maven.deploy.skip>true</maven.deploy.skip>
     </properties>
 
     <dependencies>

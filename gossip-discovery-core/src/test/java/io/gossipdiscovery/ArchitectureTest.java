@@ -15,6 +15,8 @@ import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 
+import io.gossipdiscovery.internal.node.RunningNode;
+
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -36,29 +38,37 @@ class ArchitectureTest {
     private static final List<String> LAYERS =
             List.of(
                     "io.gossipdiscovery",
-                    "io.gossipdiscovery.node",
-                    "io.gossipdiscovery.engine",
-                    "io.gossipdiscovery.seeds",
-                    "io.gossipdiscovery.transport",
-                    "io.gossipdiscovery.encryption",
-                    "io.gossipdiscovery.history",
+                    "io.gossipdiscovery.internal.node",
+                    "io.gossipdiscovery.internal.callbacks",
+                    "io.gossipdiscovery.internal.engine",
+                    "io.gossipdiscovery.internal.seeds",
+                    "io.gossipdiscovery.internal.transport",
+                    "io.gossipdiscovery.internal.encryption",
+                    "io.gossipdiscovery.internal.history",
+                    "io.gossipdiscovery.internal.metrics",
+                    "io.gossipdiscovery.internal.swim",
+                    "io.gossipdiscovery.internal.swim.sync",
+                    "io.gossipdiscovery.internal.swim.failuredetector",
+                    "io.gossipdiscovery.internal.swim.events",
+                    "io.gossipdiscovery.internal.swim.gossip",
+                    "io.gossipdiscovery.internal.swim.membership",
+                    "io.gossipdiscovery.internal.swim.runtime",
+                    "io.gossipdiscovery.internal.swim.message",
+                    "io.gossipdiscovery.diagnostics",
+                    "io.gossipdiscovery.routing",
+                    "io.gossipdiscovery.internal.catalog",
                     "io.gossipdiscovery.catalog",
-                    "io.gossipdiscovery.swim",
-                    "io.gossipdiscovery.swim.sync",
-                    "io.gossipdiscovery.swim.failuredetector",
-                    "io.gossipdiscovery.swim.events",
-                    "io.gossipdiscovery.swim.gossip",
-                    "io.gossipdiscovery.swim.membership",
-                    "io.gossipdiscovery.swim.runtime",
-                    "io.gossipdiscovery.swim.message",
+                    "io.gossipdiscovery.messaging",
                     "io.gossipdiscovery.config",
-                    "io.gossipdiscovery.model.messaging",
                     "io.gossipdiscovery.model",
-                    "io.gossipdiscovery.model.text");
+                    "io.gossipdiscovery.internal.common");
 
     /** These packages get time and randomness as arguments, and have no threads. */
     private static final String[] PURE = {
-        "io.gossipdiscovery.model..", "io.gossipdiscovery.config..", "io.gossipdiscovery.swim..",
+        "io.gossipdiscovery.model..",
+        "io.gossipdiscovery.config..",
+        "io.gossipdiscovery.internal.common",
+        "io.gossipdiscovery.internal.swim..",
     };
 
     /** These methods start a JDK thread that keeps the class loader of the first application. */
@@ -75,6 +85,8 @@ class ArchitectureTest {
             noClasses()
                     .that()
                     .resideInAPackage(LAYERS.get(i))
+                    .and()
+                    .doNotBelongToAnyOf(RunningNode.class) // implements the API
                     .should()
                     .dependOnClassesThat()
                     .resideInAnyPackage(LAYERS.subList(0, i).toArray(new String[0]))
@@ -90,14 +102,18 @@ class ArchitectureTest {
 
     @Test
     void thereAreNoCyclesBetweenPackages() {
-        slices().matching("io.gossipdiscovery.(**)").should().beFreeOfCycles().check(CLASSES);
+        slices().matching("io.gossipdiscovery.(**)")
+                .should()
+                .beFreeOfCycles()
+                .ignoreDependency(RunningNode.class, GossipDiscovery.class)
+                .check(CLASSES);
     }
 
     @Test
     void onlyTheTransportUsesNetty() {
         noClasses()
                 .that()
-                .resideOutsideOfPackage("io.gossipdiscovery.transport..")
+                .resideOutsideOfPackage("io.gossipdiscovery.internal.transport..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("io.netty..")
@@ -147,7 +163,10 @@ class ArchitectureTest {
     @Test
     void theProtocolDoesNotIterateInHashOrder() {
         assertThat(CLASSES.stream())
-                .filteredOn(type -> type.getPackageName().startsWith("io.gossipdiscovery.swim"))
+                .filteredOn(
+                        type ->
+                                type.getPackageName()
+                                        .startsWith("io.gossipdiscovery.internal.swim"))
                 .filteredOn(
                         type ->
                                 type.getConstructorCallsFromSelf().stream()
@@ -163,7 +182,7 @@ class ArchitectureTest {
                                                 .matches("values|keySet|entrySet"));
         noClasses()
                 .that()
-                .resideInAPackage("io.gossipdiscovery.swim..")
+                .resideInAPackage("io.gossipdiscovery.internal.swim..")
                 .should()
                 .dependOnClassesThat()
                 .haveFullyQualifiedName("java.util.HashSet")
@@ -196,7 +215,7 @@ class ArchitectureTest {
 
     @Test
     void constructorsAreShort() {
-        assertThat(CLASSES.stream().filter(type -> !type.isRecord()))
+        assertThat(CLASSES.stream().filter(type -> !isValue(type)))
                 .flatMap(JavaClass::getConstructors)
                 .allSatisfy(
                         constructor ->
@@ -221,16 +240,23 @@ class ArchitectureTest {
         assertThat(files.values()).as("%s", files).allMatch(n -> n <= MAX_FILES_PER_FOLDER);
     }
 
-    /** {@code mvn -Pnullness compile} checks what the annotations say. */
+    /** {@code ./dev nullness} checks what the annotations say. */
     @Test
     void everyPackageOfEveryModuleIsNullMarked() throws IOException {
         assertThat(sources().stream().filter(ArchitectureTest::isMain).map(Path::getParent))
+                // These modules copy package-info.java from the original.
+                .filteredOn(folder -> !folder.toString().contains("spring-boot3-"))
                 .isNotEmpty()
                 .allSatisfy(
                         folder ->
                                 assertThat(folder.resolve("package-info.java"))
                                         .content()
                                         .contains("\n@NullMarked\npackage "));
+    }
+
+    /** The constructor of a value has one parameter for each field. */
+    private static boolean isValue(JavaClass type) {
+        return type.isRecord() || type.getPackageName().matches(".*\\.(config|model)");
     }
 
     private static boolean isMain(Path file) {

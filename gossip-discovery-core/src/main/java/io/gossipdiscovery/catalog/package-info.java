@@ -1,4 +1,4 @@
-/** Services by name, as immutable snapshots, with watchers. */
+/** The services of the cluster by name, as immutable snapshots. */
 @NullMarked
 package io.gossipdiscovery.catalog;
 

@@ -2,28 +2,97 @@ package io.gossipdiscovery.config;
 
 import io.gossipdiscovery.model.Address;
 
+import org.jspecify.annotations.Nullable;
+
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+
 /**
  * Where a node listens, and where others find it.
  *
- * @param address IP address to bind. A wildcard needs an advertised address. Default 127.0.0.1
- * @param firstPort first port to try, for UDP and TCP alike. 0 takes any free one. Default 0
- * @param lastPort last port to try
- * @param advertisedAddress IP address that others use. Empty for the bound one
- * @param advertisedPort port that others use. 0 for the bound one
+ * <p>Immutable. Change it through {@link GossipConfig#bind(java.util.function.UnaryOperator)}. Each
+ * {@code with} method returns a copy. If a value is not allowed, it throws an {@link
+ * IllegalArgumentException} that names the setting.
  */
-public record BindConfig(
-        String address, int firstPort, int lastPort, String advertisedAddress, int advertisedPort) {
+public final class BindConfig {
+    private final String address;
+    private final int firstPort;
+    private final int lastPort;
+    private final String advertisedAddress;
+    private final int advertisedPort;
 
-    public BindConfig {
+    BindConfig(
+            String address,
+            int firstPort,
+            int lastPort,
+            String advertisedAddress,
+            int advertisedPort) {
         if (address == null || address.isBlank()) {
             throw new IllegalArgumentException("bind.address must not be empty");
         }
-        Checks.between("bind.port", firstPort, 0, 65535);
-        Checks.between("the last bind.port", lastPort, firstPort, 65535);
-        Checks.between("advertise.port", advertisedPort, 0, 65535);
-        advertisedAddress = advertisedAddress == null ? "" : advertisedAddress;
+        Settings.checkBetween("bind.port", firstPort, 0, 65535);
+        Settings.checkBetween("the last bind.port", lastPort, firstPort, 65535);
+        Settings.checkBetween("advertise.port", advertisedPort, 0, 65535);
+        Objects.requireNonNull(advertisedAddress, "advertise.address");
+        this.address = address;
+        this.firstPort = firstPort;
+        this.lastPort = lastPort;
+        this.advertisedAddress = advertisedAddress;
+        this.advertisedPort = advertisedPort;
     }
 
+    /** Returns the IP address to listen on. */
+    public String address() {
+        return address;
+    }
+
+    /**
+     * Sets the IP address to listen on. A wildcard needs an advertised address. Default 127.0.0.1.
+     */
+    public BindConfig withAddress(String address) {
+        return new BindConfig(address, firstPort, lastPort, advertisedAddress, advertisedPort);
+    }
+
+    /** Returns the first port to try, or 0 for any free one. */
+    public int firstPort() {
+        return firstPort;
+    }
+
+    /** Returns the last port to try. */
+    public int lastPort() {
+        return lastPort;
+    }
+
+    /** Returns the IP address that other nodes use. */
+    public String advertisedAddress() {
+        return advertisedAddress;
+    }
+
+    /**
+     * Sets the IP address that other nodes use. Default empty, which means the address that the
+     * node listens on.
+     */
+    public BindConfig withAdvertisedAddress(String advertisedAddress) {
+        return new BindConfig(address, firstPort, lastPort, advertisedAddress, advertisedPort);
+    }
+
+    /** Returns the port that other nodes use. */
+    public int advertisedPort() {
+        return advertisedPort;
+    }
+
+    /**
+     * Sets the port that other nodes use. Default 0, which means the port that the node listens on.
+     */
+    public BindConfig withAdvertisedPort(int advertisedPort) {
+        return new BindConfig(address, firstPort, lastPort, advertisedAddress, advertisedPort);
+    }
+
+    /**
+     * Sets the range of ports, for UDP and TCP alike. The node takes the first free one. Default 0
+     * to 0, which takes any free port.
+     */
     public BindConfig withPorts(int first, int last) {
         return new BindConfig(address, first, last, advertisedAddress, advertisedPort);
     }
@@ -36,5 +105,37 @@ public record BindConfig(
     public boolean isLoopback() {
         return Address.of(address, 1).isLoopback()
                 && (advertisedAddress.isBlank() || Address.of(advertisedAddress, 1).isLoopback());
+    }
+
+    /** Returns the values by the names of their settings. */
+    SortedMap<String, String> toMap() {
+        return Settings.toMap(
+                "bind",
+                Map.of(
+                        "address",
+                        address,
+                        "first-port",
+                        firstPort,
+                        "last-port",
+                        lastPort,
+                        "advertised-address",
+                        advertisedAddress,
+                        "advertised-port",
+                        advertisedPort));
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof BindConfig that && toMap().equals(that.toMap());
+    }
+
+    @Override
+    public int hashCode() {
+        return toMap().hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return toMap().toString();
     }
 }

@@ -1,35 +1,130 @@
 package io.gossipdiscovery.config;
 
+import org.jspecify.annotations.Nullable;
+
 import java.time.Duration;
+import java.util.Map;
+import java.util.SortedMap;
 
 /**
- * How members are probed (SWIM 3.1, Lifeguard IV-A).
+ * How members are probed (SWIM §3.1, Lifeguard §IV-A).
  *
- * @param interval time between two probes by a node. Default 1 s
- * @param timeout time to wait for the reply to a ping; allow several round trips. Default 200 ms
- * @param attempts maximum direct pings per probe. At least 2, because indirect pings start with the
- *     first retry. {@code attempts × timeout} must not exceed the interval. Default 3
- * @param helpers number of members asked to ping the target indirectly on each retry. Default 3
- * @param healthCeiling maximum factor by which a node extends its timeouts while it seems to be
- *     slow or badly connected itself. 1 means that it never extends them. Default 8
- * @param lifelines idle TCP connections from each node to others. They close when a process ends,
- *     so that others notice at once. 0 turns them off. Default 3
+ * <p>Immutable. Change it through {@link GossipConfig#probe(java.util.function.UnaryOperator)}.
+ * Each {@code with} method returns a copy. If a value is not allowed, it throws an {@link
+ * IllegalArgumentException} that names the setting.
  */
-public record ProbeConfig(
-        Duration interval,
-        Duration timeout,
-        int attempts,
-        int helpers,
-        int healthCeiling,
-        int lifelines) {
+public final class ProbeConfig {
+    private final Duration interval;
+    private final Duration timeout;
+    private final int attempts;
+    private final int helpers;
+    private final int healthCeiling;
+    private final int lifelines;
 
-    public ProbeConfig {
-        Checks.between("probe.interval", interval, Duration.ofMillis(100), Duration.ofMinutes(1));
-        Checks.between("probe.timeout", timeout, Duration.ofMillis(10), Duration.ofSeconds(30));
-        Checks.between("probe.attempts", attempts, 2, 10);
-        Checks.between("probe.helpers", helpers, 0, 16);
-        Checks.between("probe.health-ceiling", healthCeiling, 1, 32);
-        Checks.between("probe.lifelines", lifelines, 0, 16);
+    ProbeConfig(
+            Duration interval,
+            Duration timeout,
+            int attempts,
+            int helpers,
+            int healthCeiling,
+            int lifelines) {
+        Settings.checkBetween(
+                "probe.interval", interval, Duration.ofMillis(100), Duration.ofMinutes(1));
+        Settings.checkBetween(
+                "probe.timeout", timeout, Duration.ofMillis(10), Duration.ofSeconds(30));
+        Settings.checkBetween("probe.attempts", attempts, 2, 10);
+        Settings.checkBetween("probe.helpers", helpers, 0, 16);
+        Settings.checkBetween("probe.health-ceiling", healthCeiling, 1, 32);
+        Settings.checkBetween("probe.lifelines", lifelines, 0, 16);
+
+        this.interval = interval;
+        this.timeout = timeout;
+        this.attempts = attempts;
+        this.helpers = helpers;
+        this.healthCeiling = healthCeiling;
+        this.lifelines = lifelines;
+    }
+
+    /** Returns the time between two probes by a node. */
+    public Duration interval() {
+        return interval;
+    }
+
+    /** Sets the time between two probes by a node. 100 ms to 1 min. Default 1 s. */
+    public ProbeConfig withInterval(Duration interval) {
+        return new ProbeConfig(interval, timeout, attempts, helpers, healthCeiling, lifelines);
+    }
+
+    /** Returns the minimum time to wait for the reply to a ping. */
+    public Duration timeout() {
+        return timeout;
+    }
+
+    /**
+     * Sets the minimum time to wait for the reply to a ping. If replies take long, a node waits two
+     * round trips, up to eight times this value. 10 ms to 30 s. {@code attempts × timeout} must not
+     * exceed the interval. Default 200 ms.
+     */
+    public ProbeConfig withTimeout(Duration timeout) {
+        return new ProbeConfig(interval, timeout, attempts, helpers, healthCeiling, lifelines);
+    }
+
+    /** Returns the maximum number of direct pings in a probe. */
+    public int attempts() {
+        return attempts;
+    }
+
+    /**
+     * Sets the maximum number of direct pings in a probe. 2 to 10. Indirect pings start with the
+     * second one. Default 3.
+     */
+    public ProbeConfig withAttempts(int attempts) {
+        return new ProbeConfig(interval, timeout, attempts, helpers, healthCeiling, lifelines);
+    }
+
+    /** Returns the number of members that ping the target indirectly on each retry. */
+    public int helpers() {
+        return helpers;
+    }
+
+    /**
+     * Sets the number of members that ping the target indirectly on each retry. 0 to 16. Default 3.
+     */
+    public ProbeConfig withHelpers(int helpers) {
+        return new ProbeConfig(interval, timeout, attempts, helpers, healthCeiling, lifelines);
+    }
+
+    /**
+     * Returns the maximum factor by which a node extends its timeouts while it seems to be slow or
+     * badly connected itself.
+     */
+    public int healthCeiling() {
+        return healthCeiling;
+    }
+
+    /**
+     * Sets the maximum factor by which a node extends its timeouts while it seems to be slow or
+     * badly connected itself. 1 to 32. With 1, it never extends them. Default 8.
+     */
+    public ProbeConfig withHealthCeiling(int healthCeiling) {
+        return new ProbeConfig(interval, timeout, attempts, helpers, healthCeiling, lifelines);
+    }
+
+    /** Returns the number of idle TCP connections from each node to others. */
+    public int lifelines() {
+        return lifelines;
+    }
+
+    /**
+     * Sets the number of idle TCP connections from each node to others. They close when a process
+     * ends, so that others notice at once. 0 to 16. 0 turns them off. Default 3.
+     */
+    public ProbeConfig withLifelines(int lifelines) {
+        return new ProbeConfig(interval, timeout, attempts, helpers, healthCeiling, lifelines);
+    }
+
+    /** Checks the settings that depend on each other. Until then, they may change in any order. */
+    void checkTogether() {
         if (timeout.multipliedBy(attempts).compareTo(interval) > 0) {
             throw new IllegalArgumentException(
                     "probe.attempts times probe.timeout must fit into probe.interval, but "
@@ -41,20 +136,37 @@ public record ProbeConfig(
         }
     }
 
-    public ProbeConfig withLifelines(int lifelines) {
-        return new ProbeConfig(interval, timeout, attempts, helpers, healthCeiling, lifelines);
+    /** Returns the values by the names of their settings. */
+    SortedMap<String, String> toMap() {
+        return Settings.toMap(
+                "probe",
+                Map.of(
+                        "interval",
+                        interval,
+                        "timeout",
+                        timeout,
+                        "attempts",
+                        attempts,
+                        "helpers",
+                        helpers,
+                        "health-ceiling",
+                        healthCeiling,
+                        "lifelines",
+                        lifelines));
     }
 
-    public long intervalNanos() {
-        return interval.toNanos();
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof ProbeConfig that && toMap().equals(that.toMap());
     }
 
-    public long timeoutNanos() {
-        return timeout.toNanos();
+    @Override
+    public int hashCode() {
+        return toMap().hashCode();
     }
 
-    /** Returns how long a probe without any reply takes on a healthy node, in nanoseconds. */
-    public long probeNanos() {
-        return timeout.toNanos() * attempts;
+    @Override
+    public String toString() {
+        return toMap().toString();
     }
 }

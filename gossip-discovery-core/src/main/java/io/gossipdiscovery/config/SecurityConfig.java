@@ -1,20 +1,26 @@
 package io.gossipdiscovery.config;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
 
 /**
- * Encryption of the packets between nodes.
+ * Encryption of the packets between nodes. Its text contains no key, so it is safe to log.
  *
- * @param mode whether a node without a key may use non-loopback addresses
- * @param keys keys of the cluster, each as 32 random bytes in base64. The node encrypts with the
- *     first one and accepts all. If the list contains the word {@code plain}, the node also accepts
- *     unencrypted packets. If that word is first, the node sends without encryption
- * @param keyFile file with one key per line, instead of {@code keys}. The node reads it again when
- *     it changes. Empty for none
+ * <p>Immutable. Change it through {@link GossipConfig#security(java.util.function.UnaryOperator)}.
+ * Each {@code with} method returns a copy. If a value is not allowed, it throws an {@link
+ * IllegalArgumentException} that names the setting.
  */
-public record SecurityConfig(SecurityMode mode, List<String> keys, String keyFile) {
-    public SecurityConfig {
-        keys = List.copyOf(keys);
+public final class SecurityConfig {
+    private final SecurityMode mode;
+    private final List<String> keys;
+    private final String keyFile;
+
+    SecurityConfig(SecurityMode mode, List<String> keys, String keyFile) {
+        Objects.requireNonNull(mode, "security.mode");
         if (!keys.isEmpty() && !keyFile.isBlank()) {
             throw new IllegalArgumentException(
                     "security.key and security.key-file are both set: remove one");
@@ -23,16 +29,77 @@ public record SecurityConfig(SecurityMode mode, List<String> keys, String keyFil
             throw new IllegalArgumentException(
                     "security.mode is none, but a key is set: remove one of them");
         }
+        this.mode = mode;
+        this.keys = List.copyOf(keys);
+        this.keyFile = keyFile;
     }
 
-    /** Returns whether a key or a key file is configured. */
+    /** Returns whether a node without a key may use addresses other than loopback. */
+    public SecurityMode mode() {
+        return mode;
+    }
+
+    /**
+     * Sets whether a node without a key may use addresses other than loopback. Default {@code
+     * AUTO}. {@code NONE} allows no key.
+     */
+    public SecurityConfig withMode(SecurityMode mode) {
+        return new SecurityConfig(mode, keys, keyFile);
+    }
+
+    /** Returns the keys of the cluster, each as 32 random bytes in base64. */
+    public List<String> keys() {
+        return keys;
+    }
+
+    /**
+     * Sets the keys of the cluster, each as 32 random bytes in base64. The node encrypts with the
+     * first one and accepts all. If the list contains the word {@code plain}, the node also accepts
+     * packets that are not encrypted. If that word is first, the node sends without encryption.
+     * Default none.
+     */
+    public SecurityConfig withKeys(List<String> keys) {
+        return new SecurityConfig(mode, keys, keyFile);
+    }
+
+    /** Returns the path of a file with one key per line. */
+    public String keyFile() {
+        return keyFile;
+    }
+
+    /**
+     * Sets the path of a file with one key per line. Use it instead of {@link #withKeys}. The node
+     * reads the file again when it changes. Default empty, for no file.
+     */
+    public SecurityConfig withKeyFile(String keyFile) {
+        return new SecurityConfig(mode, keys, keyFile);
+    }
+
+    /** Returns whether a key or a key file is set. */
     public boolean hasKey() {
         return !keys.isEmpty() || !keyFile.isBlank();
     }
 
-    /** Omits the secret keys, so the result is safe to log. */
+    /** Returns the values by the names of their settings. */
+    SortedMap<String, String> toMap() {
+        return Settings.toMap("security", Map.of("mode", mode, "has-key", hasKey()));
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof SecurityConfig that
+                && mode == that.mode
+                && keys.equals(that.keys)
+                && keyFile.equals(that.keyFile);
+    }
+
+    @Override
+    public int hashCode() {
+        return toMap().hashCode();
+    }
+
     @Override
     public String toString() {
-        return "SecurityConfig[mode=" + mode + ", hasKey=" + hasKey() + "]";
+        return toMap().toString();
     }
 }

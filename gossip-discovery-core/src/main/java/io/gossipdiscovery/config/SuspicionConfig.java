@@ -1,46 +1,180 @@
 package io.gossipdiscovery.config;
 
+import org.jspecify.annotations.Nullable;
+
 import java.time.Duration;
+import java.util.Map;
+import java.util.SortedMap;
 
 /**
- * Timeouts after which a suspected member is declared dead (Lifeguard IV-B).
+ * Timeouts after which a suspected member is declared dead (Lifeguard §IV-B).
  *
- * @param minimum timeout after enough other nodes have confirmed the suspicion. Should cover a
- *     gossip round trip to the suspect and an ordinary JVM pause. Default 2 s
- * @param maximumFactor timeout without confirmations, as a multiple of the minimum. Default 3
- * @param confirmations number of nodes, besides the first, that must report the suspicion before
- *     the minimum applies. Lowered automatically in small clusters. Default 3
- * @param frozenTimeout timeout for a suspect that accepts connections but does not reply. It is
- *     longer because such a process may only be paused. Default 30 s
- * @param isolationTimeout how long a node that gets no replies assumes that its own network has
- *     failed, and so declares no member dead. Default 5 min
- * @param flapLimit callers avoid a member after this many flaps, each within a minute of the
- *     previous one. A flap is a restart without a graceful leave, or a return after being declared
- *     dead. 0 turns this off. Default 3
+ * <p>Immutable. Change it through {@link GossipConfig#suspicion(java.util.function.UnaryOperator)}.
+ * Each {@code with} method returns a copy. If a value is not allowed, it throws an {@link
+ * IllegalArgumentException} that names the setting.
  */
-public record SuspicionConfig(
-        Duration minimum,
-        int maximumFactor,
-        int confirmations,
-        Duration frozenTimeout,
-        Duration isolationTimeout,
-        int flapLimit) {
+public final class SuspicionConfig {
+    private final Duration minimum;
+    private final int maximumFactor;
+    private final int confirmations;
+    private final Duration frozenTimeout;
+    private final Duration isolationTimeout;
+    private final int flapLimit;
 
-    public SuspicionConfig {
-        Checks.between("suspicion.minimum", minimum, Duration.ofMillis(100), Duration.ofMinutes(5));
-        Checks.between("suspicion.maximum-factor", maximumFactor, 1, 20);
-        Checks.between("suspicion.confirmations", confirmations, 0, 16);
-        Checks.between("suspicion.frozen-timeout", frozenTimeout, minimum, Duration.ofHours(1));
-        Checks.between(
+    SuspicionConfig(
+            Duration minimum,
+            int maximumFactor,
+            int confirmations,
+            Duration frozenTimeout,
+            Duration isolationTimeout,
+            int flapLimit) {
+        Settings.checkBetween(
+                "suspicion.minimum", minimum, Duration.ofMillis(100), Duration.ofMinutes(5));
+        Settings.checkBetween("suspicion.maximum-factor", maximumFactor, 1, 20);
+        Settings.checkBetween("suspicion.confirmations", confirmations, 0, 16);
+        Settings.checkBetween(
+                "suspicion.frozen-timeout",
+                frozenTimeout,
+                Duration.ofMillis(100),
+                Duration.ofHours(1));
+        Settings.checkBetween(
                 "suspicion.isolation-timeout",
                 isolationTimeout,
                 Duration.ofSeconds(1),
                 Duration.ofDays(1));
-        Checks.between("suspicion.flap-limit", flapLimit, 0, 100);
+        Settings.checkBetween("suspicion.flap-limit", flapLimit, 0, 100);
+        this.minimum = minimum;
+        this.maximumFactor = maximumFactor;
+        this.confirmations = confirmations;
+        this.frozenTimeout = frozenTimeout;
+        this.isolationTimeout = isolationTimeout;
+        this.flapLimit = flapLimit;
     }
 
+    /** Returns the timeout after enough other nodes have confirmed the suspicion. */
+    public Duration minimum() {
+        return minimum;
+    }
+
+    /**
+     * Sets the timeout after enough other nodes have confirmed the suspicion. It should cover a
+     * gossip round trip to the suspect and an ordinary JVM pause. 100 ms to 5 min. Default 2 s.
+     */
+    public SuspicionConfig withMinimum(Duration minimum) {
+        return new SuspicionConfig(
+                minimum, maximumFactor, confirmations, frozenTimeout, isolationTimeout, flapLimit);
+    }
+
+    /** Returns the timeout without confirmations, as a multiple of the minimum. */
+    public int maximumFactor() {
+        return maximumFactor;
+    }
+
+    /** Sets the timeout without confirmations, as a multiple of the minimum. 1 to 20. Default 3. */
+    public SuspicionConfig withMaximumFactor(int maximumFactor) {
+        return new SuspicionConfig(
+                minimum, maximumFactor, confirmations, frozenTimeout, isolationTimeout, flapLimit);
+    }
+
+    /**
+     * Returns how many nodes, besides the first, must report the suspicion before the minimum
+     * applies.
+     */
+    public int confirmations() {
+        return confirmations;
+    }
+
+    /**
+     * Sets how many nodes, besides the first, must report the suspicion before the minimum applies.
+     * Small clusters need fewer. 0 to 16. Default 3.
+     */
+    public SuspicionConfig withConfirmations(int confirmations) {
+        return new SuspicionConfig(
+                minimum, maximumFactor, confirmations, frozenTimeout, isolationTimeout, flapLimit);
+    }
+
+    /** Returns the timeout for a suspect that accepts connections but does not reply. */
+    public Duration frozenTimeout() {
+        return frozenTimeout;
+    }
+
+    /**
+     * Sets the timeout for a suspect that accepts connections but does not reply. Such a process
+     * may only be paused. From the minimum to 1 h. Default 30 s.
+     */
+    public SuspicionConfig withFrozenTimeout(Duration frozenTimeout) {
+        return new SuspicionConfig(
+                minimum, maximumFactor, confirmations, frozenTimeout, isolationTimeout, flapLimit);
+    }
+
+    /** Returns how long a node that gets no replies assumes that its own network has failed. */
+    public Duration isolationTimeout() {
+        return isolationTimeout;
+    }
+
+    /**
+     * Sets how long a node that gets no replies assumes that its own network has failed. Meanwhile,
+     * it declares no member dead. For the same time after their death, members that only did not
+     * reply stay a last resort for callers. 1 s to 1 day. Default 5 min.
+     */
+    public SuspicionConfig withIsolationTimeout(Duration isolationTimeout) {
+        return new SuspicionConfig(
+                minimum, maximumFactor, confirmations, frozenTimeout, isolationTimeout, flapLimit);
+    }
+
+    /** Returns the number of flaps after which callers avoid a member. */
+    public int flapLimit() {
+        return flapLimit;
+    }
+
+    /**
+     * Sets the number of flaps after which callers avoid a member. A flap is a restart without a
+     * graceful leave, or a return after being declared dead. Each must be within a minute of the
+     * previous one. Members on the same machine never count as flapping. 0 to 100. 0 turns this
+     * off. Default 3.
+     */
     public SuspicionConfig withFlapLimit(int flapLimit) {
         return new SuspicionConfig(
                 minimum, maximumFactor, confirmations, frozenTimeout, isolationTimeout, flapLimit);
+    }
+
+    /** Checks the settings that depend on each other. Until then, they may change in any order. */
+    void checkTogether() {
+        Settings.checkBetween(
+                "suspicion.frozen-timeout", frozenTimeout, minimum, Duration.ofHours(1));
+    }
+
+    /** Returns the values by the names of their settings. */
+    SortedMap<String, String> toMap() {
+        return Settings.toMap(
+                "suspicion",
+                Map.of(
+                        "minimum",
+                        minimum,
+                        "maximum-factor",
+                        maximumFactor,
+                        "confirmations",
+                        confirmations,
+                        "frozen-timeout",
+                        frozenTimeout,
+                        "isolation-timeout",
+                        isolationTimeout,
+                        "flap-limit",
+                        flapLimit));
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof SuspicionConfig that && toMap().equals(that.toMap());
+    }
+
+    @Override
+    public int hashCode() {
+        return toMap().hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return toMap().toString();
     }
 }

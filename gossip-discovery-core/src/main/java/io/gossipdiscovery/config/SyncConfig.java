@@ -1,58 +1,139 @@
 package io.gossipdiscovery.config;
 
+import org.jspecify.annotations.Nullable;
+
 import java.time.Duration;
+import java.util.Map;
+import java.util.SortedMap;
 
 /**
- * Settings for joining the cluster and synchronizing views. A node's view is everything it knows
- * about the members.
+ * How a node joins the cluster and synchronizes its view, which is everything it knows about the
+ * members.
  *
- * @param quiet time without new rumors before a node syncs with a peer whose view differs. Should
- *     exceed the time a rumor needs to spread. Default 300 ms
- * @param interval minimum time between two syncs that a node starts. Default 1 s
- * @param joinInterval how often a node without peers asks its seeds. Default 1 s
- * @param rejoinInterval how often a node with peers tries a seed or a dead member, to heal
- *     partitions. Longer in large clusters. Default 2 s
- * @param forgetAfter how long dead members are remembered. Their addresses are tried for as long
- *     again. A partition that lasts longer heals through seeds only. Default 1 h
+ * <p>Immutable. Change it through {@link GossipConfig#sync(java.util.function.UnaryOperator)}. Each
+ * {@code with} method returns a copy. If a value is not allowed, it throws an {@link
+ * IllegalArgumentException} that names the setting.
  */
-public record SyncConfig(
-        Duration quiet,
-        Duration interval,
-        Duration joinInterval,
-        Duration rejoinInterval,
-        Duration forgetAfter) {
+public final class SyncConfig {
+    private final Duration quiet;
+    private final Duration interval;
+    private final Duration joinInterval;
+    private final Duration rejoinInterval;
+    private final Duration forgetAfter;
 
-    public SyncConfig {
-        Checks.between("sync.quiet", quiet, Duration.ofMillis(10), Duration.ofMinutes(1));
-        Checks.between("sync.interval", interval, Duration.ofMillis(50), Duration.ofMinutes(10));
-        Checks.between(
+    SyncConfig(
+            Duration quiet,
+            Duration interval,
+            Duration joinInterval,
+            Duration rejoinInterval,
+            Duration forgetAfter) {
+        Settings.checkBetween("sync.quiet", quiet, Duration.ofMillis(10), Duration.ofMinutes(1));
+        Settings.checkBetween(
+                "sync.interval", interval, Duration.ofMillis(50), Duration.ofMinutes(10));
+        Settings.checkBetween(
                 "sync.join-interval", joinInterval, Duration.ofMillis(100), Duration.ofMinutes(10));
-        Checks.between(
+        Settings.checkBetween(
                 "sync.rejoin-interval",
                 rejoinInterval,
                 Duration.ofMillis(100),
                 Duration.ofMinutes(10));
-        Checks.between(
+        Settings.checkBetween(
                 "sync.forget-after", forgetAfter, Duration.ofSeconds(10), Duration.ofDays(7));
+        this.quiet = quiet;
+        this.interval = interval;
+        this.joinInterval = joinInterval;
+        this.rejoinInterval = rejoinInterval;
+        this.forgetAfter = forgetAfter;
     }
 
-    public long quietNanos() {
-        return quiet.toNanos();
+    /** Returns the time without new rumors before a node syncs with a peer whose view differs. */
+    public Duration quiet() {
+        return quiet;
     }
 
-    public long intervalNanos() {
-        return interval.toNanos();
+    /**
+     * Sets the time without new rumors before a node syncs with a peer whose view differs. It
+     * should exceed the time a rumor needs to spread. 10 ms to 1 min. Default 300 ms.
+     */
+    public SyncConfig withQuiet(Duration quiet) {
+        return new SyncConfig(quiet, interval, joinInterval, rejoinInterval, forgetAfter);
     }
 
-    public long joinIntervalNanos() {
-        return joinInterval.toNanos();
+    /** Returns the minimum time between two syncs that a node starts. */
+    public Duration interval() {
+        return interval;
     }
 
-    public long rejoinIntervalNanos() {
-        return rejoinInterval.toNanos();
+    /** Sets the minimum time between two syncs that a node starts. 50 ms to 10 min. Default 1 s. */
+    public SyncConfig withInterval(Duration interval) {
+        return new SyncConfig(quiet, interval, joinInterval, rejoinInterval, forgetAfter);
     }
 
-    public long forgetAfterNanos() {
-        return forgetAfter.toNanos();
+    /** Returns how often a node without peers asks its seeds. */
+    public Duration joinInterval() {
+        return joinInterval;
+    }
+
+    /** Sets how often a node without peers asks its seeds. 100 ms to 10 min. Default 1 s. */
+    public SyncConfig withJoinInterval(Duration joinInterval) {
+        return new SyncConfig(quiet, interval, joinInterval, rejoinInterval, forgetAfter);
+    }
+
+    /** Returns how often a node with peers tries a seed or a dead member, to heal partitions. */
+    public Duration rejoinInterval() {
+        return rejoinInterval;
+    }
+
+    /**
+     * Sets how often a node with peers tries a seed or a dead member, to heal partitions. Large
+     * clusters wait longer. 100 ms to 10 min. Default 2 s.
+     */
+    public SyncConfig withRejoinInterval(Duration rejoinInterval) {
+        return new SyncConfig(quiet, interval, joinInterval, rejoinInterval, forgetAfter);
+    }
+
+    /** Returns how long dead members are remembered. */
+    public Duration forgetAfter() {
+        return forgetAfter;
+    }
+
+    /**
+     * Sets how long dead members are remembered. Their addresses are tried for as long again. A
+     * partition that lasts longer heals through seeds only. 10 s to 7 days. Default 1 h.
+     */
+    public SyncConfig withForgetAfter(Duration forgetAfter) {
+        return new SyncConfig(quiet, interval, joinInterval, rejoinInterval, forgetAfter);
+    }
+
+    /** Returns the values by the names of their settings. */
+    SortedMap<String, String> toMap() {
+        return Settings.toMap(
+                "sync",
+                Map.of(
+                        "quiet",
+                        quiet,
+                        "interval",
+                        interval,
+                        "join-interval",
+                        joinInterval,
+                        "rejoin-interval",
+                        rejoinInterval,
+                        "forget-after",
+                        forgetAfter));
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof SyncConfig that && toMap().equals(that.toMap());
+    }
+
+    @Override
+    public int hashCode() {
+        return toMap().hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return toMap().toString();
     }
 }

@@ -28,18 +28,32 @@ public record Address(long high, long low, int port) implements Comparable<Addre
     private static final String V4_NUMBER = "(25[0-5]|2[0-4]\\d|[01]?\\d?\\d)";
     private static final Pattern V4 = Pattern.compile(V4_NUMBER + "(\\." + V4_NUMBER + "){3}");
 
+    /**
+     * Creates an address from its 128 bits.
+     *
+     * @throws IllegalArgumentException if the port is not 1 to 65535
+     */
     public Address {
         if (port < 1 || port > 65535) {
             throw new IllegalArgumentException("port must be 1 to 65535, but is " + port);
         }
     }
 
-    /** Creates an IPv4 address from its 32 bits. */
+    /**
+     * Creates an IPv4 address from its 32 bits.
+     *
+     * @throws IllegalArgumentException if the port is not 1 to 65535
+     */
     public static Address v4(int bits, int port) {
         return new Address(0, V4_PREFIX << 32 | bits & 0xffffffffL, port);
     }
 
-    /** Creates an address from 4 or 16 bytes. */
+    /**
+     * Creates an address from 4 or 16 bytes.
+     *
+     * @throws IllegalArgumentException if there is another number of bytes, or the port is not 1 to
+     *     65535
+     */
     public static Address of(byte[] ip, int port) {
         ByteBuffer bytes = ByteBuffer.wrap(ip);
         return switch (ip.length) {
@@ -51,6 +65,11 @@ public record Address(long high, long low, int port) implements Comparable<Addre
         };
     }
 
+    /**
+     * Creates an address without the host name and scope id of {@code ip}.
+     *
+     * @throws IllegalArgumentException if the port is not 1 to 65535
+     */
     public static Address of(InetAddress ip, int port) {
         return of(ip.getAddress(), port);
     }
@@ -74,7 +93,11 @@ public record Address(long high, long low, int port) implements Comparable<Addre
         throw new IllegalArgumentException("not an IP literal: '" + literal + "'");
     }
 
-    /** Reads {@code ip:port}, with IPv6 in brackets. */
+    /**
+     * Reads {@code ip:port}, with IPv6 in brackets.
+     *
+     * @throws IllegalArgumentException if the text has another form, or has a host name
+     */
     public static Address parse(String text) {
         int colon = text.lastIndexOf(':');
         if (colon <= 0 || text.indexOf(':') != colon && text.charAt(colon - 1) != ']') {
@@ -88,6 +111,7 @@ public record Address(long high, long low, int port) implements Comparable<Addre
         }
     }
 
+    /** Returns whether this is an IPv4 address. */
     public boolean isV4() {
         return high == 0 && low >>> 32 == V4_PREFIX;
     }
@@ -102,6 +126,11 @@ public record Address(long high, long low, int port) implements Comparable<Addre
         return isV4() ? (int) low == 0 : high == 0 && low == 0;
     }
 
+    /**
+     * Returns a copy with another port.
+     *
+     * @throws IllegalArgumentException if the port is not 1 to 65535
+     */
     public Address withPort(int port) {
         return new Address(high, low, port);
     }
@@ -113,6 +142,7 @@ public record Address(long high, long low, int port) implements Comparable<Addre
                 : ByteBuffer.allocate(16).putLong(high).putLong(low).array();
     }
 
+    /** Returns the IP address as the JDK's type. Does no DNS look-up. */
     public InetAddress inet() {
         try {
             return InetAddress.getByAddress(ip());

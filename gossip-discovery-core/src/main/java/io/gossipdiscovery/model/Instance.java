@@ -1,43 +1,34 @@
 package io.gossipdiscovery.model;
 
-import io.gossipdiscovery.model.text.Printable;
-import io.gossipdiscovery.model.text.UrlParts;
+import io.gossipdiscovery.internal.common.Limits;
+import io.gossipdiscovery.internal.common.Printable;
+import io.gossipdiscovery.internal.common.UrlParts;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.Collections;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * An instance of a service. Immutable.
+ * An instance of a service. Immutable. Create one with {@link #of}. Each {@code with} method
+ * returns a copy.
  *
- * <p>Callers build URLs from service name, host and the metadata {@code scheme}, {@code
- * management.scheme}, {@code management.address} and {@code management.port}. If one of them is not
- * valid in a URL, or if a text exceeds its {@linkplain Limits limit}, the constructor throws an
- * {@link IllegalArgumentException}. The metadata name {@code cors} and a {@code weight} above
- * 10,000 are refused, too. Nodes drop such an instance if they receive it.
+ * <p>All these methods throw an {@link IllegalArgumentException} if a value is not allowed. Nodes
+ * drop such an instance if they receive it.
  *
- * @param service the name that callers use: letters, digits, hyphens and dots. Look-ups ignore case
- * @param id unique among the instances of the service
- * @param host the IP address or host name that callers use. This node does not look it up
- * @param port 0 if the instance has no port
- * @param secure whether callers must use TLS
- * @param version the version of the application, or empty
- * @param metadata additional facts for callers
+ * <ul>
+ *   <li>Service name, id, host, version and each name in the metadata have at most 128 bytes.
+ *   <li>The metadata has at most 64 entries and 4 KB, and each value at most 1 KB.
+ *   <li>Service name, host and the metadata {@code scheme}, {@code management.scheme}, {@code
+ *       management.address} and {@code management.port} must be valid in a URL.
+ *   <li>The metadata has no name {@code cors}, and no {@code weight} above 10,000.
+ * </ul>
  */
-public record Instance(
-        String service,
-        String id,
-        String host,
-        int port,
-        boolean secure,
-        InstanceStatus status,
-        String version,
-        SortedMap<String, String> metadata) {
-
+public final class Instance {
     /**
      * Metadata key for the host of the actuator, which Spring Boot Admin prefers to {@link #host}.
      */
@@ -49,18 +40,49 @@ public record Instance(
      */
     private static final int MAX_WEIGHT = 10_000;
 
-    public Instance {
-        service = Limits.checkName("the service name", service);
-        id = Limits.checkName("the instance id", id);
-        host = Limits.checkName("the host", host);
+    private final String service;
+    private final String id;
+    private final String host;
+    private final int port;
+    private final boolean secure;
+    private final InstanceStatus status;
+    private final String version;
+    private final SortedMap<String, String> metadata;
+
+    private Instance(
+            String service,
+            String id,
+            String host,
+            int port,
+            boolean secure,
+            InstanceStatus status,
+            String version,
+            SortedMap<String, String> metadata) {
+        this.service = service;
+        this.id = id;
+        this.host = host;
+        this.port = port;
+        this.secure = secure;
+        this.status = status;
+        this.version = version;
+        this.metadata = metadata;
+    }
+
+    private static String checkHost(String service, String host) {
+        checkUrlPart(
+                "the host of " + service, Limits.checkName("the host", host), UrlParts::isHost);
+        return host;
+    }
+
+    private static int checkPort(int port) {
         if (port < 0 || port > 65535) {
             throw new IllegalArgumentException("port must be 0 to 65535, but is " + port);
         }
-        Objects.requireNonNull(status, "status");
-        version = Limits.checkPrintable("the version", version);
-        metadata = Limits.checkMetadata("metadata", metadata);
-        checkUrlPart("the service name", service, UrlParts::isServiceName);
-        checkUrlPart("the host of " + service, host, UrlParts::isHost);
+        return port;
+    }
+
+    private SortedMap<String, String> checkMetadata(Map<String, String> entries) {
+        SortedMap<String, String> metadata = Limits.checkMetadata("metadata", entries);
         if (isTooHeavy(metadata.getOrDefault("weight", ""))) {
             throw new IllegalArgumentException(
                     "the metadata weight of " + service + " is more than " + MAX_WEIGHT);
@@ -81,6 +103,7 @@ public record Instance(
                     };
             checkUrlPart(entry.getKey(), entry.getValue(), isValid);
         }
+        return metadata;
     }
 
     private static boolean isTooHeavy(String weight) {
@@ -98,38 +121,109 @@ public record Instance(
         }
     }
 
-    /** Creates an instance that is {@code UP}, without TLS, version or metadata. */
+    /**
+     * Creates an instance that is {@code UP}, without TLS, version or metadata.
+     *
+     * @param service the name that callers use: letters, digits, hyphens and dots
+     * @param id unique among the instances of the service
+     * @param host the IP address or host name that callers use. The node does not look it up
+     * @param port 0 to 65535; 0 if the instance has no port
+     */
     public static Instance of(String service, String id, String host, int port) {
+        checkUrlPart(
+                "the service name",
+                Limits.checkName("the service name", service),
+                UrlParts::isServiceName);
         return new Instance(
                 service,
-                id,
-                host,
-                port,
+                Limits.checkName("the instance id", id),
+                checkHost(service, host),
+                checkPort(port),
                 false,
                 InstanceStatus.UP,
                 "",
                 Collections.emptySortedMap());
     }
 
-    public Instance withPort(int port) {
+    /** Returns the name that callers use. Look-ups ignore case. */
+    public String service() {
+        return service;
+    }
+
+    /** Returns the id, which is unique among the instances of the service. */
+    public String id() {
+        return id;
+    }
+
+    /** Returns the IP address or host name that callers use. */
+    public String host() {
+        return host;
+    }
+
+    /** Returns the port, or 0 if the instance has none. */
+    public int port() {
+        return port;
+    }
+
+    /** Returns whether callers must use TLS. */
+    public boolean secure() {
+        return secure;
+    }
+
+    /** Returns the status that the instance announces. */
+    public InstanceStatus status() {
+        return status;
+    }
+
+    /** Returns the version of the application, or an empty text. */
+    public String version() {
+        return version;
+    }
+
+    /** Returns additional facts for callers. The map cannot be changed. */
+    public SortedMap<String, String> metadata() {
+        return metadata;
+    }
+
+    /** Returns a copy with another id. */
+    public Instance withId(String id) {
+        Limits.checkName("the instance id", id);
         return new Instance(service, id, host, port, secure, status, version, metadata);
     }
 
+    /** Returns a copy with another host. */
+    public Instance withHost(String host) {
+        checkHost(service, host);
+        return new Instance(service, id, host, port, secure, status, version, metadata);
+    }
+
+    /** Returns a copy with another port. */
+    public Instance withPort(int port) {
+        checkPort(port);
+        return new Instance(service, id, host, port, secure, status, version, metadata);
+    }
+
+    /** Returns a copy that callers reach with or without TLS. */
     public Instance withSecure(boolean secure) {
         return new Instance(service, id, host, port, secure, status, version, metadata);
     }
 
+    /** Returns a copy with another status. */
     public Instance withStatus(InstanceStatus status) {
+        Objects.requireNonNull(status, "status");
         return new Instance(service, id, host, port, secure, status, version, metadata);
     }
 
+    /** Returns a copy with another version of the application. */
     public Instance withVersion(String version) {
+        Limits.checkPrintable("the version", version);
         return new Instance(service, id, host, port, secure, status, version, metadata);
     }
 
+    /** Returns a copy with this metadata in place of the current one. */
     public Instance withMetadata(Map<String, String> metadata) {
         return new Instance(
-                service, id, host, port, secure, status, version, new TreeMap<>(metadata));
+                service, id, host, port, secure, status, version, checkMetadata(metadata));
     }
 
     /** Returns {@code service/id}, or just the id if the id starts with the service name. */
@@ -142,10 +236,35 @@ public record Instance(
         return new Key(service.toLowerCase(Locale.ROOT), id);
     }
 
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Instance that
+                && port == that.port
+                && secure == that.secure
+                && status == that.status
+                && id.equals(that.id)
+                && service.equals(that.service)
+                && host.equals(that.host)
+                && version.equals(that.version)
+                && metadata.equals(that.metadata);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(service, id, host, port, status.name());
+    }
+
+    @Override
+    public String toString() {
+        return "Instance[service=%s, id=%s, host=%s, port=%s, secure=%s, status=%s, version=%s, metadata=%s]"
+                .formatted(service, id, host, port, secure, status, version, metadata);
+    }
+
     /**
      * Identifies an instance in the cluster.
      *
      * @param service the name of the service in lower case
+     * @param id the id of the instance
      */
     public record Key(String service, String id) {
         @Override

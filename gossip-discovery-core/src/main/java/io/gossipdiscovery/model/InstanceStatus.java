@@ -1,7 +1,11 @@
 package io.gossipdiscovery.model;
 
-/** The announced status of an instance. Callers use UP instances, or DRAINING if none is UP. */
+/**
+ * The announced status of an instance. Callers use UP instances, or DRAINING ones if they can use
+ * no other.
+ */
 public enum InstanceStatus {
+    /** The instance accepts calls. */
     UP,
     /** The instance is starting and does not accept calls yet. */
     STARTING,

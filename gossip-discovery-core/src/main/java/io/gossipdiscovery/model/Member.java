@@ -1,6 +1,5 @@
 package io.gossipdiscovery.model;
 
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -10,8 +9,10 @@ import java.util.Optional;
  * @param incarnation a counter that the member raises to refute a suspicion
  * @param metadata what the member says about itself, or empty until this node has received it
  * @param isFlapping whether the member failed and came back several times
- * @param isAvoided whether callers should prefer other members, because this one is flapping or has
- *     not refuted a suspicion promptly
+ * @param isUnresponsive whether the member is SUSPECT and has refused a connection or has not
+ *     refuted the suspicion promptly
+ * @param isLost whether the member is DEAD only because it did not reply, and for less than {@code
+ *     suspicion.isolation-timeout}
  */
 public record Member(
         NodeId id,
@@ -19,15 +20,15 @@ public record Member(
         long incarnation,
         Optional<NodeMetadata> metadata,
         boolean isFlapping,
-        boolean isAvoided) {
+        boolean isUnresponsive,
+        boolean isLost) {
 
     /**
-     * Creates a member with no record of repeated failures. Load balancers avoid it unless it is
-     * ALIVE.
+     * Creates a member with no record of repeated failures. If it is SUSPECT, it is unresponsive.
      */
     public Member(
             NodeId id, MemberStatus status, long incarnation, Optional<NodeMetadata> metadata) {
-        this(id, status, incarnation, metadata, false, status != MemberStatus.ALIVE);
+        this(id, status, incarnation, metadata, false, status == MemberStatus.SUSPECT, false);
     }
 
     /**
@@ -44,35 +45,15 @@ public record Member(
         return instances.isEmpty() ? Optional.empty() : Optional.of(instances.get(0));
     }
 
-    /** Returns this member with only its first instance and no labels, to save memory. */
-    Member withFirstInstance() {
-        if (metadata.isEmpty() || metadata.get().labels().isEmpty() && instances().size() <= 1) {
-            return this;
-        }
-        Optional<NodeMetadata> first =
-                metadata.map(
-                        all ->
-                                new NodeMetadata(
-                                        all.version(),
-                                        Collections.emptySortedMap(),
-                                        firstInstance().stream().toList()));
-        return new Member(id, status, incarnation, first, isFlapping, isAvoided);
+    /** Returns a copy with other metadata. */
+    public Member withMetadata(NodeMetadata metadata) {
+        return new Member(
+                id, status, incarnation, Optional.of(metadata), isFlapping, isUnresponsive, isLost);
     }
 
     /** Returns the member's instances, or an empty list until its metadata has arrived. */
     public List<Instance> instances() {
         return metadata.isPresent() ? metadata.get().instances() : List.of();
-    }
-
-    /**
-     * Returns the status for load balancing. DEAD and LEFT are returned unchanged. Any other member
-     * counts as SUSPECT if {@link #isAvoided} is true, and otherwise as ALIVE.
-     */
-    public MemberStatus callerStatus() {
-        if (!status.isLive()) {
-            return status;
-        }
-        return isAvoided ? MemberStatus.SUSPECT : MemberStatus.ALIVE;
     }
 
     /** Returns whether this member is live and has metadata, so the catalog lists its services. */

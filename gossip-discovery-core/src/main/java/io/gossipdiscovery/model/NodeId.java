@@ -18,6 +18,11 @@ public record NodeId(Address address, long generation) implements Comparable<Nod
     /** Random bits appended to the start time, so that simultaneous starts get different ids. */
     private static final int RANDOM_BITS = 10;
 
+    /**
+     * Creates an id.
+     *
+     * @throws IllegalArgumentException if the generation is not 1 to {@link #MAX_GENERATION}
+     */
     public NodeId {
         if (generation < 1 || generation > MAX_GENERATION) {
             throw new IllegalArgumentException(

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.model;
 
+import io.gossipdiscovery.internal.common.Limits;
+
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -21,6 +23,13 @@ public record NodeMetadata(
     /** Label for the availability zone or rack in the region. */
     public static final String ZONE = "zone";
 
+    /**
+     * Creates metadata with copies of the labels and instances.
+     *
+     * @throws IllegalArgumentException if the version is below 1, if there are more than 256
+     *     instances, or if the labels exceed the size limits for the metadata of an {@link
+     *     Instance}
+     */
     public NodeMetadata {
         if (version < 1) {
             throw new IllegalArgumentException("version must be at least 1, but is " + version);

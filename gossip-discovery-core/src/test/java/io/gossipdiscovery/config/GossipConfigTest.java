@@ -12,22 +12,21 @@ import java.util.Map;
 class GossipConfigTest {
     @Test
     void allPresetsAreValid() {
-        for (GossipConfig config :
-                List.of(GossipConfig.local(), GossipConfig.lan(), GossipConfig.wan())) {
-            assertThat(config.probe().probeNanos())
-                    .isLessThanOrEqualTo(config.probe().intervalNanos());
+        for (GossipConfig config : List.of(GossipConfig.local(), GossipConfig.lan())) {
+            assertThat(config.probe().timeout().toNanos() * config.probe().attempts())
+                    .isLessThanOrEqualTo(config.probe().interval().toNanos());
             assertThat(config.suspicion().minimum().toNanos())
-                    .isGreaterThan(config.probe().intervalNanos());
+                    .isGreaterThan(config.probe().interval().toNanos());
         }
     }
 
     @Test
     void aPresetCanBeChanged() {
         GossipConfig config =
-                GossipConfig.wan().cluster("shop").bind("10.0.0.7", 7946).seeds("a:1");
+                GossipConfig.local().cluster("shop").bind("10.0.0.7", 7946).seeds("a:1");
         assertThat(config.cluster()).isEqualTo("shop");
         assertThat(config.bind().firstPort()).isEqualTo(7946);
-        assertThat(config.probe()).isEqualTo(GossipConfig.wan().probe());
+        assertThat(config.probe()).isEqualTo(GossipConfig.local().probe());
         assertThat(config.seeds()).containsExactly("a:1");
     }
 
@@ -41,28 +40,36 @@ class GossipConfigTest {
     @Test
     void aNumberOutOfRangeIsNamed() {
         assertThatIllegalArgumentException()
-                .isThrownBy(
-                        () ->
-                                new SuspicionConfig(
-                                        Duration.ofMillis(1),
-                                        3,
-                                        3,
-                                        Duration.ofSeconds(30),
-                                        Duration.ofMinutes(5),
-                                        3))
+                .isThrownBy(() -> GossipConfig.lan().suspicion().withMinimum(Duration.ofMillis(1)))
                 .withMessageContaining("suspicion.minimum");
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> new BindConfig("10.0.0.1", 70_000, 70_000, "", 0))
+                .isThrownBy(
+                        () ->
+                                GossipConfig.lan()
+                                        .bind()
+                                        .withAddress("10.0.0.1")
+                                        .withPorts(70_000, 70_000))
                 .withMessageContaining("bind.port");
         assertThatIllegalArgumentException()
                 .isThrownBy(
                         () ->
-                                new ProbeConfig(
-                                        Duration.ofSeconds(1), Duration.ofMillis(400), 3, 3, 8, 3))
+                                GossipConfig.lan()
+                                        .probe(it -> it.withTimeout(Duration.ofMillis(400))))
                 .withMessageContaining("probe.timeout")
                 .withMessageContaining("probe.interval");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> GossipConfig.lan().cluster(" "))
                 .withMessageContaining("cluster");
+    }
+
+    @Test
+    void settingsThatDependOnEachOtherChangeInAnyOrder() {
+        Duration timeout = Duration.ofSeconds(1);
+        Duration interval = Duration.ofSeconds(5);
+        assertThat(GossipConfig.lan().probe(it -> it.withTimeout(timeout).withInterval(interval)))
+                .isEqualTo(
+                        GossipConfig.lan()
+                                .probe(it -> it.withInterval(interval).withTimeout(timeout)))
+                .isNotEqualTo(GossipConfig.lan());
     }
 }

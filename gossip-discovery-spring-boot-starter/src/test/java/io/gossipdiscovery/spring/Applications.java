@@ -79,10 +79,7 @@ public final class Applications implements AutoCloseable {
     public static int call(ConfigurableApplicationContext caller, String service) {
         RestClient client = caller.getBean(RestClient.Builder.class).build();
         return Integer.parseInt(
-                client.get()
-                        .uri("http://" + service + "/port")
-                        .retrieve()
-                        .requiredBody(String.class));
+                client.get().uri("http://" + service + "/port").retrieve().body(String.class));
     }
 
     /** Answers with its own port, and calls others by name. */

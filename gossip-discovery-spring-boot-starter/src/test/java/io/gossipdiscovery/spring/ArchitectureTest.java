@@ -32,16 +32,20 @@ class ArchitectureTest {
     private static final String ROOT = "io.gossipdiscovery.spring.";
     private static final int MAX_CONSTRUCTOR_PARAMETERS = 6;
 
-    /** A package may use only packages further down. Packages in one line do not use each other. */
+    /**
+     * A package may use only packages further down. Packages in one line do not use each other. A
+     * package of the API and the internal one of the same name count as one.
+     */
     private static final List<List<String>> LAYERS =
             List.of(
-                    List.of(ROOT + "autoconfigure"),
-                    List.of(ROOT + "actuator"),
-                    List.of(ROOT + "cache", ROOT + "loadbalancer", ROOT + "registration"),
-                    List.of(ROOT + "discovery", ROOT + "events"),
-                    List.of(ROOT + "node"),
-                    List.of(ROOT + "network"),
-                    List.of(ROOT + "settings"));
+                    List.of("autoconfigure"),
+                    List.of("actuator"),
+                    List.of("cache", "loadbalancer", "monitoring", "registration"),
+                    List.of("migration", "configserver"),
+                    List.of("discovery", "events"),
+                    List.of("node"),
+                    List.of("network"),
+                    List.of("settings"));
 
     private static final JavaClasses CLASSES =
             new ClassFileImporter()
@@ -56,12 +60,13 @@ class ArchitectureTest {
             for (String name : LAYERS.get(i)) {
                 noClasses()
                         .that()
-                        .resideInAPackage(name)
+                        .resideInAPackage(ROOT + "." + name)
                         .should()
                         .dependOnClassesThat()
                         .resideInAnyPackage(
                                 upToHere.stream()
                                         .filter(other -> !other.equals(name))
+                                        .map(other -> ROOT + "." + other)
                                         .toArray(String[]::new))
                         .check(CLASSES);
             }
@@ -70,7 +75,14 @@ class ArchitectureTest {
 
     @Test
     void eachPackageHasALayer() {
-        assertThat(CLASSES.stream().map(JavaClass::getPackageName).distinct())
+        assertThat(
+                        CLASSES.stream()
+                                .map(
+                                        type ->
+                                                type.getPackageName()
+                                                        .replace(".internal", "")
+                                                        .replace(ROOT, ""))
+                                .distinct())
                 .containsExactlyInAnyOrderElementsOf(
                         LAYERS.stream().flatMap(List::stream).toList());
     }
@@ -123,8 +135,8 @@ class ArchitectureTest {
                 .dependOnClassesThat()
                 .resideInAnyPackage(
                         "io.netty..",
-                        "io.gossipdiscovery.transport..",
-                        "io.gossipdiscovery.swim.message..")
+                        "io.gossipdiscovery.internal.transport..",
+                        "io.gossipdiscovery.internal.swim.message..")
                 .check(CLASSES);
     }
 

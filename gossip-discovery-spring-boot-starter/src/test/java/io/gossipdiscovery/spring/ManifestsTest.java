@@ -3,9 +3,9 @@ package io.gossipdiscovery.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.encryption.EncryptionKey;
-import io.gossipdiscovery.spring.node.ConfigMapping;
-import io.gossipdiscovery.spring.settings.GossipDiscoveryProperties;
+import io.gossipdiscovery.internal.encryption.EncryptionKey;
+import io.gossipdiscovery.spring.internal.node.ConfigMapping;
+import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring;
 
-import io.gossipdiscovery.spring.settings.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
 
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;

@@ -27,6 +27,7 @@ class StartupErrorsTest {
                 "security.key=KEY,${NEXT_KEY}|NEXT_KEY is not set",
                 "security.key-file=${KEY_FILE}|KEY_FILE is not set",
                 "security.key=KEY KEY|openssl rand -base64 32",
+                "security.key=read-KEY|is a read-only key, with which no application can join",
                 "security.key-file=KEY|Cannot read the file"
             })
     void noErrorAboutTheKeyContainsAKey(String setting, String text, CapturedOutput output) {
@@ -54,6 +55,13 @@ class StartupErrorsTest {
                         "gossip.discovery." + problem,
                         "Action:",
                         fix);
+    }
+
+    @Test
+    void aVariableThatIsNotSetIsNoReasonForANewKey(CapturedOutput output) {
+        startFails("gossip.discovery.security.key=${GOSSIP_KEY}");
+
+        assertThat(output).contains("Set GOSSIP_KEY as in the other").doesNotContain("openssl");
     }
 
     @Test

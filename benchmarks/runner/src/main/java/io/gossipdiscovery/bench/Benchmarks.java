@@ -29,6 +29,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /** Runs benchmarks by name and prints one table. */
@@ -58,12 +59,13 @@ public final class Benchmarks {
                 List.of(new PacketLoss(32, 20), new PacketLoss(32, 30), new PacketLoss(32, 40)));
         all.put("partition", List.of(new Partition(32)));
         all.put("idle", List.of(new IdleTraffic(10), new IdleTraffic(32), new IdleTraffic(100)));
+        all.put("250-nodes", List.of(new LargeCluster(250)));
         all.put("1000-nodes", List.of(new LargeCluster(1_000)));
         all.put("2500-nodes", List.of(new LargeCluster(2_500)));
-        all.put("calls", List.of(new FailedCalls(Discovery.GOSSIP, false, 10, SHORT)));
-        all.put("calls-retry", List.of(new FailedCalls(Discovery.GOSSIP, true, 10, SHORT)));
-        all.put("restart", List.of(new RollingRestart(Discovery.GOSSIP, false, 10)));
-        all.put("restart-retry", List.of(new RollingRestart(Discovery.GOSSIP, true, 10)));
+        all.put("calls", List.of(new FailedCalls(Discovery.GOSSIP, false, 5, SHORT)));
+        all.put("calls-retry", List.of(new FailedCalls(Discovery.GOSSIP, true, 5, SHORT)));
+        all.put("restart", List.of(new RollingRestart(Discovery.GOSSIP, false, 3)));
+        all.put("restart-retry", List.of(new RollingRestart(Discovery.GOSSIP, true, 3)));
         for (Discovery discovery : Discovery.values()) {
             all.put("compare-" + discovery.name().toLowerCase(Locale.ROOT), comparison(discovery));
         }
@@ -85,12 +87,31 @@ public final class Benchmarks {
                                             "skipped: its program is not on the PATH")));
         }
         return List.of(
-                new FailedCalls(discovery, false, 1, LONG),
-                new RollingRestart(discovery, false, 2));
+                new FailedCalls(discovery, false, 1, LONG)::runShort,
+                () -> List.of(new RollingRestart(discovery, false, 1).restart(false)));
     }
 
-    /** The argument is "all", or names separated by commas. */
+    /** Runs the benchmarks with these names, and prints each row as soon as it is known. */
+    static List<Row> run(String... names) throws Exception {
+        List<Row> rows = new ArrayList<>();
+        for (String name : names) {
+            System.out.println(name);
+            for (Benchmark benchmark : Objects.requireNonNull(byName().get(name), name)) {
+                List<Row> results = benchmark.run();
+                results.forEach(System.out::println);
+                rows.addAll(results);
+            }
+        }
+        return rows;
+    }
+
+    /** The argument is "page", "all", or names separated by commas. */
     public static void main(String[] args) throws Exception {
+        if (args[0].equals("page")) {
+            new Page(Path.of(System.getProperty("bench.directory")).resolve("..").normalize())
+                    .write();
+            return;
+        }
         Map<String, List<Benchmark>> benchmarks = byName();
         Set<String> names = new HashSet<>();
         for (String name : args[0].split(",")) {
@@ -104,17 +125,12 @@ public final class Benchmarks {
         }
         benchmarks.keySet().retainAll(names);
         System.out.println(conditions());
-        List<Row> rows = new ArrayList<>();
-        for (List<Benchmark> some : benchmarks.values()) {
-            for (Benchmark benchmark : some) {
-                List<Row> results = benchmark.run();
-                results.forEach(System.out::println);
-                rows.addAll(results);
-            }
+        Map<String, List<Row>> rows = new LinkedHashMap<>();
+        for (String name : benchmarks.keySet()) {
+            rows.put(name, run(name));
         }
         System.out.println("\n" + conditions());
-        System.out.println("\n| what | measured |\n|---|---|");
-        rows.forEach(System.out::println);
+        rows.forEach((name, its) -> System.out.println("\n" + Page.table(Map.of(name, its))));
     }
 
     private static boolean matches(String name, String known) {

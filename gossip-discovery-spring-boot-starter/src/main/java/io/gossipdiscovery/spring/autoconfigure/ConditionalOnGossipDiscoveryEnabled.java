@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
@@ -15,7 +15,8 @@ import java.lang.annotation.Target;
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
-@ConditionalOnBooleanProperty(
+@ConditionalOnProperty(
         name = {"gossip.discovery.enabled", "spring.cloud.discovery.enabled"},
+        havingValue = "true",
         matchIfMissing = true)
 public @interface ConditionalOnGossipDiscoveryEnabled {}

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Conditional;
 
 import java.lang.annotation.Documented;
@@ -17,11 +17,12 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
 @Conditional(OnRegistrationCondition.class)
-@ConditionalOnBooleanProperty(
+@ConditionalOnProperty(
         name = {
             "gossip.discovery.registration.enabled",
             "spring.cloud.service-registry.enabled",
             "spring.cloud.service-registry.auto-registration.enabled"
         },
+        havingValue = "true",
         matchIfMissing = true)
 @interface ConditionalOnGossipRegistration {}

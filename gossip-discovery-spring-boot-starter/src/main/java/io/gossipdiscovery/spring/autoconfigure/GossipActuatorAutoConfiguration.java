@@ -1,15 +1,20 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
-import io.gossipdiscovery.spring.actuator.GossipEndpoint;
-import io.gossipdiscovery.spring.actuator.GossipHealthIndicator;
-import io.gossipdiscovery.spring.actuator.GossipInfoContributor;
-import io.gossipdiscovery.spring.actuator.HealthGroupWatcher;
-import io.gossipdiscovery.spring.loadbalancer.OutlierEjection;
+import io.gossipdiscovery.spring.internal.actuator.GossipEndpoint;
+import io.gossipdiscovery.spring.internal.actuator.GossipHealthIndicator;
+import io.gossipdiscovery.spring.internal.actuator.GossipInfoContributor;
+import io.gossipdiscovery.spring.internal.actuator.HealthGroupWatcher;
+import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
+import io.gossipdiscovery.spring.internal.monitoring.AdminListenerPostProcessor;
+import io.gossipdiscovery.spring.internal.monitoring.CalledServices;
+import io.gossipdiscovery.spring.internal.registration.GossipAutoServiceRegistration;
+import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
+import io.gossipdiscovery.spring.internal.registration.Pause;
+import io.gossipdiscovery.spring.internal.registration.StatusInBothRegistries;
+import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.node.GossipNode;
-import io.gossipdiscovery.spring.registration.GossipAutoServiceRegistration;
-import io.gossipdiscovery.spring.registration.GossipServiceRegistry;
-import io.gossipdiscovery.spring.settings.GossipDiscoveryProperties;
 
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
@@ -21,6 +26,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -28,9 +34,9 @@ import org.springframework.boot.health.contributor.Status;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-import java.time.Duration;
-
-/** Configures the node's actuator endpoint, info contributor and health checks. */
+/**
+ * Configures the node's actuator endpoint, info contributor, health checks and Spring Boot Admin.
+ */
 @AutoConfiguration(after = GossipDiscoveryAutoConfiguration.class)
 @ConditionalOnClass({Endpoint.class, InfoContributor.class, ConditionalOnAvailableEndpoint.class})
 @ConditionalOnBean(GossipNode.class)
@@ -43,11 +49,23 @@ public final class GossipActuatorAutoConfiguration {
     GossipEndpoint gossipEndpoint(
             GossipNode node,
             ObjectProvider<GossipServiceRegistry> registry,
-            ObjectProvider<OutlierEjection> ejection) {
-        return new GossipEndpoint(
-                node,
-                registry.getIfAvailable(),
-                ejection.getIfAvailable(() -> new OutlierEjection(Duration.ZERO)));
+            ApplicationRouting routing,
+            CalledServices called) {
+        return new GossipEndpoint(node, registry.getIfAvailable(), routing, called);
+    }
+
+    @Bean
+    @ConditionalOnMissingBean
+    @ConditionalOnAvailableEndpoint(endpoint = GossipEndpoint.class)
+    CalledServices gossipCalledServices() {
+        return new CalledServices();
+    }
+
+    @Bean
+    @ConditionalOnMissingBean
+    @ConditionalOnClass(name = AdminListenerPostProcessor.LISTENER)
+    static AdminListenerPostProcessor gossipAdminListenerPostProcessor() {
+        return new AdminListenerPostProcessor();
     }
 
     @Bean
@@ -78,6 +96,23 @@ public final class GossipActuatorAutoConfiguration {
                 ObjectProvider<HealthEndpoint> endpoint,
                 @Value("${gossip.discovery.registration.health-group}") String group) {
             return new HealthGroupWatcher(registration, endpoint.getIfAvailable(), group);
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = "org.springframework.cloud.context.restart.PauseHandler")
+    @ConditionalOnBean(GossipAutoServiceRegistration.class)
+    static class StatusConfiguration {
+        @Bean
+        @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
+        static Pause gossipPause(BeanFactory beans) {
+            return new Pause(beans);
+        }
+
+        @Bean
+        @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
+        static StatusInBothRegistries gossipStatusInBothRegistries(BeanFactory beans) {
+            return new StatusInBothRegistries(beans);
         }
     }
 }

@@ -1,15 +1,17 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
-import io.gossipdiscovery.spring.cache.CacheManagerPostProcessor;
-import io.gossipdiscovery.spring.cache.SharedCaches;
-import io.gossipdiscovery.spring.events.NodeSubscriptions;
+import io.gossipdiscovery.spring.internal.cache.CacheManagerPostProcessor;
+import io.gossipdiscovery.spring.internal.cache.SharedCaches;
+import io.gossipdiscovery.spring.internal.events.NodeSubscriptions;
+import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.node.GossipNode;
-import io.gossipdiscovery.spring.settings.GossipDiscoveryProperties;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionMessage;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.OnPropertyListCondition;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 
@@ -17,7 +19,7 @@ import org.springframework.context.annotation.Conditional;
 @AutoConfiguration(after = GossipDiscoveryAutoConfiguration.class)
 @ConditionalOnBean(GossipNode.class)
 @ConditionalOnGossipDiscoveryEnabled
-@Conditional(OnSharedEvictionsCondition.class)
+@Conditional(GossipCacheAutoConfiguration.OnSharedEvictions.class)
 public final class GossipCacheAutoConfiguration {
 
     @Bean
@@ -37,5 +39,14 @@ public final class GossipCacheAutoConfiguration {
     @ConditionalOnMissingBean(name = "gossipCacheSubscriptions")
     NodeSubscriptions gossipCacheSubscriptions(GossipNode node, SharedCaches caches) {
         return new NodeSubscriptions(node, NodeSubscriptions.WITH_NODE, caches::subscribe);
+    }
+
+    /** Matches if {@code gossip.discovery.shared-evictions} names a cache. */
+    static final class OnSharedEvictions extends OnPropertyListCondition {
+        OnSharedEvictions() {
+            super(
+                    "gossip.discovery.shared-evictions",
+                    () -> ConditionMessage.forCondition("Shared evictions"));
+        }
     }
 }

@@ -1,31 +1,46 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
 import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.node.Network;
-import io.gossipdiscovery.seeds.SeedSource;
-import io.gossipdiscovery.spring.discovery.DiscoveryEvents;
+import io.gossipdiscovery.config.SeedSource;
+import io.gossipdiscovery.internal.node.Network;
+import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.seeds.Seeds;
+import io.gossipdiscovery.internal.swim.runtime.SwimListener;
+import io.gossipdiscovery.routing.CallHistory;
 import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
 import io.gossipdiscovery.spring.discovery.InstanceFilter;
-import io.gossipdiscovery.spring.network.LoopbackWarning;
-import io.gossipdiscovery.spring.node.ConfigMapping;
+import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
+import io.gossipdiscovery.spring.internal.discovery.ChangePublisher;
+import io.gossipdiscovery.spring.internal.migration.CompositePostProcessor;
+import io.gossipdiscovery.spring.internal.migration.GossipId;
+import io.gossipdiscovery.spring.internal.migration.LeftoverSettings;
+import io.gossipdiscovery.spring.internal.migration.Migration;
+import io.gossipdiscovery.spring.internal.network.LoopbackWarning;
+import io.gossipdiscovery.spring.internal.node.NodeSettings;
+import io.gossipdiscovery.spring.internal.node.StartupJoin;
+import io.gossipdiscovery.spring.internal.registration.Drain;
+import io.gossipdiscovery.spring.internal.registration.GossipAutoServiceRegistration;
+import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
+import io.gossipdiscovery.spring.internal.registration.OwnInstance;
+import io.gossipdiscovery.spring.internal.registration.RunnerWarning;
+import io.gossipdiscovery.spring.internal.registration.SettingsRefresh;
+import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.internal.settings.TestIsolation;
 import io.gossipdiscovery.spring.node.GossipNode;
-import io.gossipdiscovery.spring.node.StartupJoin;
-import io.gossipdiscovery.spring.registration.ApplicationInstance;
-import io.gossipdiscovery.spring.registration.Drain;
-import io.gossipdiscovery.spring.registration.GossipAutoServiceRegistration;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
-import io.gossipdiscovery.spring.registration.GossipServiceRegistry;
 import io.gossipdiscovery.spring.registration.RegistrationCustomizer;
-import io.gossipdiscovery.spring.settings.GossipDiscoveryProperties;
-import io.gossipdiscovery.swim.runtime.SwimListener;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.cloud.client.CommonsClientAutoConfiguration;
+import org.springframework.cloud.client.actuator.HasFeatures;
 import org.springframework.cloud.client.discovery.event.InstanceRegisteredEvent;
 import org.springframework.cloud.client.discovery.simple.SimpleDiscoveryClientAutoConfiguration;
 import org.springframework.cloud.client.serviceregistry.AutoServiceRegistration;
@@ -35,8 +50,13 @@ import org.springframework.cloud.commons.util.InetUtilsProperties;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Fallback;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
+
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Configures the node, service registration and the discovery client. A child application context
@@ -56,30 +76,46 @@ import org.springframework.core.env.Environment;
 @EnableConfigurationProperties(GossipDiscoveryProperties.class)
 public final class GossipDiscoveryAutoConfiguration {
     @Bean
+    @ConditionalOnMissingBean(name = "gossipTestIsolation")
+    static BeanFactoryPostProcessor gossipTestIsolation(ConfigurableEnvironment environment) {
+        return beans -> TestIsolation.isolateIfInTest(environment);
+    }
+
+    @Bean
+    @ConditionalOnMissingBean
+    NodeSettings gossipNodeSettings(
+            Environment environment, ObjectProvider<InetUtilsProperties> inetUtils) {
+        return new NodeSettings(environment, inetUtils.getIfAvailable(InetUtilsProperties::new));
+    }
+
+    @Bean
     @ConditionalOnMissingBean
     GossipConfig gossipConfig(
-            GossipDiscoveryProperties properties,
-            ObjectProvider<InetUtilsProperties> inetUtils,
-            Environment environment) {
+            GossipDiscoveryProperties properties, NodeSettings settings, Environment environment) {
         LoopbackWarning.check(properties, environment);
-        return ConfigMapping.toConfig(
-                properties, inetUtils.getIfAvailable(InetUtilsProperties::new));
+        return settings.first(properties);
     }
 
     @Bean
     @ConditionalOnMissingBean
     GossipNode gossipNode(
             GossipConfig config,
+            NodeSettings settings,
             GossipDiscoveryProperties properties,
             ObjectProvider<Network> network,
             ObjectProvider<SeedSource> seeds,
             ObjectProvider<SwimListener> listeners) {
+        List<SeedSource> moreSeeds = seeds.orderedStream().toList();
+        Network used = network.getIfAvailable(() -> Network.SOCKETS);
+        SwimListener[] listening = listeners.orderedStream().toArray(SwimListener[]::new);
         return new GossipNode(
                 config,
-                network.getIfAvailable(() -> Network.SOCKETS),
-                seeds.orderedStream().toList(),
                 properties.shutdown().grace(),
-                listeners.orderedStream().toList());
+                first -> {
+                    GossipConfig next = settings.next(first);
+                    return RunningNode.start(
+                            next, Seeds.of(next.seeds(), moreSeeds), used, listening);
+                });
     }
 
     @Bean
@@ -91,8 +127,9 @@ public final class GossipDiscoveryAutoConfiguration {
     @Bean
     @Fallback
     @ConditionalOnMissingBean
-    @ConditionalOnBooleanProperty(
+    @ConditionalOnProperty(
             name = "spring.cloud.service-registry.enabled",
+            havingValue = "true",
             matchIfMissing = true)
     GossipServiceRegistry gossipServiceRegistry(GossipNode node) {
         return new GossipServiceRegistry(node);
@@ -102,36 +139,102 @@ public final class GossipDiscoveryAutoConfiguration {
     @ConditionalOnMissingBean
     Drain gossipDrain(
             GossipNode node, GossipDiscoveryProperties properties, Environment environment) {
-        return new Drain(node, properties.shutdown().drain(), environment);
+        return new Drain(node, properties.shutdown().drain(), environment, null);
     }
 
     @Bean
-    @Fallback
-    @ConditionalOnMissingBean
+    @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
     @ConditionalOnGossipRegistration
-    GossipRegistration gossipRegistration(
-            GossipDiscoveryProperties properties, GossipConfig config, Environment environment) {
-        return new GossipRegistration(ApplicationInstance.create(properties, config, environment));
+    OwnInstance gossipOwnInstance(
+            ApplicationContext context,
+            GossipNode node,
+            GossipId id,
+            ObjectProvider<RegistrationCustomizer> customizers) {
+        return new OwnInstance(
+                context,
+                node,
+                () ->
+                        Stream.<RegistrationCustomizer>concat(
+                                        customizers.orderedStream(), Stream.of(id::addTo))
+                                .toList());
     }
 
     @Bean
     @Fallback
-    @ConditionalOnMissingBean
+    @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
+    @ConditionalOnGossipRegistration
+    GossipRegistration gossipRegistration(GossipDiscoveryProperties properties, OwnInstance own) {
+        return own.createRegistration(properties);
+    }
+
+    @Bean
+    @Fallback
+    @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
     @ConditionalOnGossipRegistration
     GossipAutoServiceRegistration gossipAutoServiceRegistration(
             ApplicationContext context,
             GossipDiscoveryProperties properties,
             GossipServiceRegistry registry,
             GossipRegistration registration,
-            ObjectProvider<RegistrationCustomizer> customizers) {
-        return new GossipAutoServiceRegistration(
-                context, properties, registry, registration, customizers.orderedStream().toList());
+            OwnInstance own) {
+        return new GossipAutoServiceRegistration(context, properties, registry, registration, own);
+    }
+
+    /** Exists only in a child context, because the context with the node has the bean above. */
+    @Bean
+    @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
+    @ConditionalOnGossipRegistration
+    Drain gossipChildDrain(
+            GossipNode node,
+            GossipDiscoveryProperties properties,
+            Environment environment,
+            GossipAutoServiceRegistration registration) {
+        return new Drain(node, properties.shutdown().drain(), environment, registration);
+    }
+
+    @Bean
+    @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
+    @ConditionalOnGossipRegistration
+    RunnerWarning gossipRunnerWarning(ApplicationContext context) {
+        return new RunnerWarning(context, RunnerWarning.LIMIT);
+    }
+
+    @Bean
+    @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
+    static GossipId gossipId(ConfigurableEnvironment environment) {
+        return new GossipId(environment);
     }
 
     @Bean
     @ConditionalOnMissingBean
-    @ConditionalOnBooleanProperty(
+    Migration gossipMigration(GossipNode node, ApplicationRouting routing) {
+        return new Migration(node, routing);
+    }
+
+    @Bean
+    @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
+    static CompositePostProcessor gossipCompositePostProcessor(
+            ObjectProvider<Migration> migration) {
+        return new CompositePostProcessor(migration);
+    }
+
+    @Bean
+    @ConditionalOnMissingBean
+    LeftoverSettings gossipLeftoverSettings(Environment environment) {
+        return new LeftoverSettings(environment);
+    }
+
+    @Bean
+    @ConditionalOnMissingBean(name = "gossipFeature")
+    HasFeatures gossipFeature() {
+        return HasFeatures.namedFeature("Gossip Discovery", GossipDiscoveryClient.class);
+    }
+
+    @Bean
+    @ConditionalOnMissingBean
+    @ConditionalOnProperty(
             name = "spring.cloud.discovery.blocking.enabled",
+            havingValue = "true",
             matchIfMissing = true)
     GossipDiscoveryClient gossipDiscoveryClient(
             GossipNode node,
@@ -143,11 +246,26 @@ public final class GossipDiscoveryAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
-    DiscoveryEvents gossipDiscoveryEvents(
+    ApplicationRouting gossipRouting(
             GossipNode node,
-            ApplicationEventPublisher publisher,
+            GossipDiscoveryProperties properties,
+            ObjectProvider<GossipDiscoveryClient> client,
             ObjectProvider<InstanceFilter> filters) {
-        return new DiscoveryEvents(node, publisher, filters.orderedStream().toList());
+        return new ApplicationRouting(
+                client.getIfUnique(
+                        () ->
+                                new GossipDiscoveryClient(
+                                        node,
+                                        properties.order(),
+                                        filters.orderedStream().toList())),
+                new CallHistory(properties.loadBalancer().ejectionTime()));
+    }
+
+    @Bean
+    @ConditionalOnMissingBean
+    ChangePublisher gossipDiscoveryEvents(
+            GossipNode node, ApplicationEventPublisher publisher, ApplicationRouting routing) {
+        return new ChangePublisher(node, publisher, routing.client().router());
     }
 
     /**
@@ -159,5 +277,17 @@ public final class GossipDiscoveryAutoConfiguration {
     SmartInitializingSingleton gossipDiscoveryReady(
             ApplicationEventPublisher publisher, GossipDiscoveryProperties properties) {
         return () -> publisher.publishEvent(new InstanceRegisteredEvent<>(this, properties));
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(
+            name = "org.springframework.cloud.context.environment.EnvironmentChangeEvent")
+    static class RefreshConfiguration {
+        @Bean
+        @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
+        SettingsRefresh gossipSettingsRefresh(
+                ObjectProvider<GossipAutoServiceRegistration> registration) {
+            return new SettingsRefresh(registration.getIfAvailable());
+        }
     }
 }

@@ -1,10 +1,11 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
 import io.gossipdiscovery.spring.events.GossipEvents;
-import io.gossipdiscovery.spring.events.NodeSubscriptions;
 import io.gossipdiscovery.spring.events.QuestionHandler;
+import io.gossipdiscovery.spring.internal.events.JsonEvents;
+import io.gossipdiscovery.spring.internal.events.NodeSubscriptions;
+import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.node.GossipNode;
-import io.gossipdiscovery.spring.settings.GossipDiscoveryProperties;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -24,13 +25,13 @@ import tools.jackson.databind.json.JsonMapper;
 public final class GossipEventsAutoConfiguration {
 
     @Bean
-    @ConditionalOnMissingBean
-    GossipEvents gossipEvents(
+    @ConditionalOnMissingBean(GossipEvents.class)
+    JsonEvents gossipEvents(
             GossipNode node,
             ApplicationEventPublisher listeners,
             GossipDiscoveryProperties properties,
             ObjectProvider<QuestionHandler<?>> handlers) {
-        return new GossipEvents(
+        return new JsonEvents(
                 node,
                 listeners,
                 properties.eventTypes(),
@@ -38,8 +39,9 @@ public final class GossipEventsAutoConfiguration {
     }
 
     @Bean
+    @ConditionalOnBean(JsonEvents.class)
     @ConditionalOnMissingBean(name = "gossipEventSubscriptions")
-    NodeSubscriptions gossipEventSubscriptions(GossipNode node, GossipEvents events) {
+    NodeSubscriptions gossipEventSubscriptions(GossipNode node, JsonEvents events) {
         return new NodeSubscriptions(node, NodeSubscriptions.WITH_WEB_SERVER, events::subscribe);
     }
 }

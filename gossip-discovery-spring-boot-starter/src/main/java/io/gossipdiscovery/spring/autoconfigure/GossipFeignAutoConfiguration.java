@@ -2,8 +2,8 @@ package io.gossipdiscovery.spring.autoconfigure;
 
 import feign.Capability;
 
-import io.gossipdiscovery.spring.loadbalancer.Resender;
-import io.gossipdiscovery.spring.loadbalancer.ResendingFeignCapability;
+import io.gossipdiscovery.spring.internal.loadbalancer.Resender;
+import io.gossipdiscovery.spring.internal.loadbalancer.ResendingFeignCapability;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;

@@ -1,18 +1,20 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
-import io.gossipdiscovery.spring.loadbalancer.CallOutcomes;
-import io.gossipdiscovery.spring.loadbalancer.OutlierEjection;
-import io.gossipdiscovery.spring.loadbalancer.Resender;
-import io.gossipdiscovery.spring.loadbalancer.ResendingLoadBalancerClient;
+import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
+import io.gossipdiscovery.spring.internal.loadbalancer.CallOutcomes;
+import io.gossipdiscovery.spring.internal.loadbalancer.CallableInstances;
+import io.gossipdiscovery.spring.internal.loadbalancer.LoadBalancerDefaults;
+import io.gossipdiscovery.spring.internal.loadbalancer.Resender;
+import io.gossipdiscovery.spring.internal.loadbalancer.ResendingLoadBalancerClient;
+import io.gossipdiscovery.spring.internal.migration.Migration;
 import io.gossipdiscovery.spring.node.GossipNode;
-import io.gossipdiscovery.spring.settings.GossipDiscoveryProperties;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClients;
@@ -20,6 +22,7 @@ import org.springframework.cloud.loadbalancer.config.BlockingLoadBalancerClientA
 import org.springframework.cloud.loadbalancer.config.LoadBalancerAutoConfiguration;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
 
 /**
  * Adds outlier ejection to Spring Cloud LoadBalancer, and sends a safe request to another instance
@@ -36,15 +39,21 @@ public final class GossipLoadBalancerAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
-    OutlierEjection outlierEjection(GossipDiscoveryProperties properties) {
-        return new OutlierEjection(properties.loadBalancer().ejectionTime());
+    CallableInstances callableInstances(
+            GossipNode node,
+            ApplicationRouting routing,
+            CallOutcomes outcomes,
+            Environment environment) {
+        return new CallableInstances(
+                node, routing, outcomes, LoadBalancerDefaults.replacedCacheTime(environment));
     }
 
     /** Lets HTTP clients send a safe request to another instance if they cannot connect. */
     @Bean
     @ConditionalOnMissingBean
-    @ConditionalOnBooleanProperty(
+    @ConditionalOnProperty(
             name = "gossip.discovery.load-balancer.resend",
+            havingValue = "true",
             matchIfMissing = true)
     Resender resender() {
         return new Resender();
@@ -54,11 +63,16 @@ public final class GossipLoadBalancerAutoConfiguration {
     @ConditionalOnMissingBean
     CallOutcomes callOutcomes(
             GossipNode node,
-            OutlierEjection ejection,
+            ApplicationRouting routing,
             ObjectProvider<Resender> resender,
+            Migration migration,
             ObjectProvider<SslBundles> bundles) {
         return new CallOutcomes(
-                node, ejection, resender.getIfAvailable(Resender::new), bundles.getIfUnique());
+                node,
+                routing.history(),
+                resender.getIfAvailable(Resender::new),
+                migration,
+                bundles.getIfUnique());
     }
 
     @Bean

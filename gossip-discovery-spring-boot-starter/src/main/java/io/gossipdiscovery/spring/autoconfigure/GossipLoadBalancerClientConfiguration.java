@@ -1,10 +1,11 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
-import io.gossipdiscovery.spring.actuator.GossipMeters;
-import io.gossipdiscovery.spring.loadbalancer.CallableInstances;
-import io.gossipdiscovery.spring.loadbalancer.GatewayAttempts;
-import io.gossipdiscovery.spring.loadbalancer.OutlierEjection;
-import io.gossipdiscovery.spring.loadbalancer.Resender;
+import io.gossipdiscovery.spring.internal.actuator.GossipMeters;
+import io.gossipdiscovery.spring.internal.loadbalancer.CallableInstances;
+import io.gossipdiscovery.spring.internal.loadbalancer.GatewayAttempts;
+import io.gossipdiscovery.spring.internal.loadbalancer.Resender;
+import io.gossipdiscovery.spring.internal.monitoring.CallRecorder;
+import io.gossipdiscovery.spring.internal.monitoring.CalledServices;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -37,17 +38,16 @@ public final class GossipLoadBalancerClientConfiguration {
     @Primary
     @ConditionalOnBean(ReactiveDiscoveryClient.class)
     ReactiveDiscoveryClient callableReactiveDiscoveryClient(
-            ApplicationContext context, OutlierEjection ejection) {
-        return new CallableInstances(ejection)
-                .wrap(parentOf(context).getBean(ReactiveDiscoveryClient.class));
+            ApplicationContext context, CallableInstances callable) {
+        return callable.wrap(parentOf(context).getBean(ReactiveDiscoveryClient.class));
     }
 
     @Bean
     @Primary
     @ConditionalOnBean(DiscoveryClient.class)
-    DiscoveryClient callableDiscoveryClient(ApplicationContext context, OutlierEjection ejection) {
-        return new CallableInstances(ejection)
-                .wrap(parentOf(context).getBean(DiscoveryClient.class));
+    DiscoveryClient callableDiscoveryClient(
+            ApplicationContext context, CallableInstances callable) {
+        return callable.wrap(parentOf(context).getBean(DiscoveryClient.class));
     }
 
     @Bean
@@ -57,6 +57,13 @@ public final class GossipLoadBalancerClientConfiguration {
         return new GatewayAttempts(
                 Objects.requireNonNull(LoadBalancerClientFactory.getName(environment)),
                 loadBalancers);
+    }
+
+    @Bean
+    @ConditionalOnBean(CalledServices.class)
+    CallRecorder callRecorder(Environment environment, CalledServices called) {
+        return new CallRecorder(
+                Objects.requireNonNull(LoadBalancerClientFactory.getName(environment)), called);
     }
 
     /**

@@ -1,8 +1,8 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
-import io.gossipdiscovery.spring.loadbalancer.CallOutcomes;
-import io.gossipdiscovery.spring.loadbalancer.Resender;
-import io.gossipdiscovery.spring.loadbalancer.ResendingMvcGateway;
+import io.gossipdiscovery.spring.internal.loadbalancer.CallOutcomes;
+import io.gossipdiscovery.spring.internal.loadbalancer.Resender;
+import io.gossipdiscovery.spring.internal.loadbalancer.ResendingMvcGateway;
 
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.AutoConfiguration;

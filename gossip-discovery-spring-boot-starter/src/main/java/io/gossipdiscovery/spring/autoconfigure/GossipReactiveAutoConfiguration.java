@@ -1,20 +1,18 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
-import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
 import io.gossipdiscovery.spring.discovery.GossipReactiveDiscoveryClient;
-import io.gossipdiscovery.spring.discovery.InstanceFilter;
-import io.gossipdiscovery.spring.loadbalancer.Resender;
-import io.gossipdiscovery.spring.loadbalancer.ResendingWebClientFilter;
-import io.gossipdiscovery.spring.loadbalancer.ResendingWebFluxGateway;
+import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
+import io.gossipdiscovery.spring.internal.loadbalancer.Resender;
+import io.gossipdiscovery.spring.internal.loadbalancer.ResendingWebClientFilter;
+import io.gossipdiscovery.spring.internal.loadbalancer.ResendingWebFluxGateway;
 import io.gossipdiscovery.spring.node.GossipNode;
-import io.gossipdiscovery.spring.settings.GossipDiscoveryProperties;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.cloud.client.ReactiveCommonsClientAutoConfiguration;
 import org.springframework.cloud.client.discovery.composite.reactive.ReactiveCompositeDiscoveryClientAutoConfiguration;
 import org.springframework.cloud.client.loadbalancer.reactive.LoadBalancedExchangeFilterFunction;
@@ -45,25 +43,21 @@ public final class GossipReactiveAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
-    @ConditionalOnBooleanProperty(
+    @ConditionalOnProperty(
             name = "spring.cloud.discovery.reactive.enabled",
+            havingValue = "true",
             matchIfMissing = true)
-    GossipReactiveDiscoveryClient gossipReactiveDiscoveryClient(
-            GossipNode node,
-            GossipDiscoveryProperties properties,
-            ObjectProvider<InstanceFilter> filters) {
-        return new GossipReactiveDiscoveryClient(
-                new GossipDiscoveryClient(
-                        node, properties.order(), filters.orderedStream().toList()));
+    GossipReactiveDiscoveryClient gossipReactiveDiscoveryClient(ApplicationRouting routing) {
+        return new GossipReactiveDiscoveryClient(routing.client());
     }
 
     /** Configures WebClient retries, unless Spring Cloud LoadBalancer's own retry is enabled. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(LoadBalancerClientFactory.class)
     @ConditionalOnBean(Resender.class)
-    @ConditionalOnBooleanProperty(
+    @ConditionalOnProperty(
             name = "spring.cloud.loadbalancer.retry.enabled",
-            havingValue = false,
+            havingValue = "false",
             matchIfMissing = true)
     static class Client {
         @Bean

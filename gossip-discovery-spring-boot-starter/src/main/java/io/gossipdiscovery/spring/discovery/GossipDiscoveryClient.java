@@ -1,8 +1,8 @@
 package io.gossipdiscovery.spring.discovery;
 
-import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.model.text.Printable;
+import io.gossipdiscovery.internal.common.Printable;
+import io.gossipdiscovery.routing.Router;
+import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.slf4j.Logger;
@@ -11,32 +11,54 @@ import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 
 /**
- * Looks up service instances in the node's in-memory catalog.
+ * Looks up service instances in the node's catalog, and returns those that a {@link Router}
+ * chooses.
  *
- * <p>Does no I/O and takes no lock. If the network fails, it returns the last known instances.
- * Service names are not case-sensitive.
+ * <p>The answer does not depend on this application's calls, because it also feeds the routes of
+ * gateways and Spring Boot Admin. So it includes ejected instances and those without a port. Only
+ * the load balancer leaves them out.
+ *
+ * <p>Thread-safe. Does no I/O, and takes no lock while nothing changes. If the network fails, it
+ * returns the last known instances for a limited time. Service names are not case-sensitive.
+ *
+ * <p>Works while the application starts, too. In the first seconds, a look-up {@linkplain
+ * GossipNode#awaitCatalog waits} for the node to join.
  */
 public final class GossipDiscoveryClient implements DiscoveryClient {
-    /** The cache is cleared once it holds more than this many services that no longer exist. */
-    private static final int MAX_OUTDATED = 64;
-
     private static final Logger log = LoggerFactory.getLogger(GossipDiscoveryClient.class);
 
     private final GossipNode node;
     private final int order;
-    private final List<InstanceFilter> filters;
-    private final Map<String, Selection> cache = new ConcurrentHashMap<>();
+    private final Router router;
+    private final Router listing;
+    private final ServiceInstances instances = new ServiceInstances();
 
-    /** Creates a client that finds the instances which all filters accept. */
+    /**
+     * Creates a client that finds the instances which all filters accept.
+     *
+     * @param order position among the application's discovery clients; the lowest is asked first
+     */
     public GossipDiscoveryClient(GossipNode node, int order, List<InstanceFilter> filters) {
         this.node = node;
         this.order = order;
-        this.filters = List.copyOf(filters);
+        Router filtered = Router.create();
+        for (InstanceFilter filter : filters) {
+            filtered = filtered.withFilter(it -> isWanted(filter, new GossipServiceInstance(it)));
+        }
+        this.router = filtered;
+        this.listing = filtered.withInstancesWithoutPort();
+    }
+
+    /** Returns a router with the filters of this client, which knows nothing about calls. */
+    public Router router() {
+        return router;
+    }
+
+    /** Returns whether a look-up returns without waiting for the node to join. */
+    boolean isReady() {
+        return node.isCatalogReady();
     }
 
     @Override
@@ -47,12 +69,13 @@ public final class GossipDiscoveryClient implements DiscoveryClient {
     /** Returns the service's instances. The list is cached until one of them changes. */
     @Override
     public List<ServiceInstance> getInstances(String serviceId) {
-        return select(node.catalog(), serviceId);
+        return instances.of(listing.route(node.awaitCatalog(), serviceId, 0));
     }
 
+    /** Returns the names of the services that have live or lost instances, sorted. */
     @Override
     public List<String> getServices() {
-        return node.catalog().services();
+        return node.awaitCatalog().services();
     }
 
     /**
@@ -70,44 +93,6 @@ public final class GossipDiscoveryClient implements DiscoveryClient {
         return order;
     }
 
-    /** Returns the usable instances of a service, or an empty list if the service is unknown. */
-    List<ServiceInstance> select(Catalog catalog, String service) {
-        List<CatalogEntry> entries = catalog.all(service);
-        if (entries.isEmpty()) {
-            return List.of();
-        }
-        String name = entries.get(0).instance().service();
-        Selection cached = cache.get(name);
-        // Compare by identity: the catalog reuses a service's list until an instance changes.
-        if (cached != null && cached.from == entries) {
-            return cached.instances;
-        }
-        if (cache.size() > catalog.services().size() + MAX_OUTDATED) {
-            cache.clear();
-        }
-        List<ServiceInstance> instances = select(entries);
-        cache.put(name, new Selection(entries, instances));
-        return instances;
-    }
-
-    private List<ServiceInstance> select(List<CatalogEntry> entries) {
-        return Catalog.PREFERENCE.stream()
-                .map(
-                        preferred ->
-                                entries.stream().filter(preferred).flatMap(this::convert).toList())
-                .filter(instances -> !instances.isEmpty())
-                .findFirst()
-                .orElse(List.of());
-    }
-
-    /** Converts the entry. Returns empty if the instance is filtered out. */
-    private Stream<ServiceInstance> convert(CatalogEntry entry) {
-        ServiceInstance instance = new GossipServiceInstance(entry.instance());
-        return filters.stream().allMatch(filter -> isWanted(filter, instance))
-                ? Stream.of(instance)
-                : Stream.empty();
-    }
-
     private static boolean isWanted(InstanceFilter filter, ServiceInstance instance) {
         try {
             return filter.isWanted(instance);
@@ -117,6 +102,4 @@ public final class GossipDiscoveryClient implements DiscoveryClient {
             return false;
         }
     }
-
-    private record Selection(List<CatalogEntry> from, List<ServiceInstance> instances) {}
 }

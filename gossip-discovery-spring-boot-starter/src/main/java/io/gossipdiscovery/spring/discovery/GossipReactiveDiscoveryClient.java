@@ -5,11 +5,16 @@ import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+
+import java.util.List;
+import java.util.function.Supplier;
 
 /** Adapts a {@link GossipDiscoveryClient} to Spring Cloud's reactive API. */
 public final class GossipReactiveDiscoveryClient implements ReactiveDiscoveryClient {
     private final GossipDiscoveryClient client;
 
+    /** Creates a client that gives the same answers as {@code client}, and never blocks. */
     public GossipReactiveDiscoveryClient(GossipDiscoveryClient client) {
         this.client = client;
     }
@@ -21,12 +26,12 @@ public final class GossipReactiveDiscoveryClient implements ReactiveDiscoveryCli
 
     @Override
     public Flux<ServiceInstance> getInstances(String serviceId) {
-        return Flux.defer(() -> Flux.fromIterable(client.getInstances(serviceId)));
+        return lookUp(() -> client.getInstances(serviceId));
     }
 
     @Override
     public Flux<String> getServices() {
-        return Flux.defer(() -> Flux.fromIterable(client.getServices()));
+        return lookUp(client::getServices);
     }
 
     @Override
@@ -37,5 +42,15 @@ public final class GossipReactiveDiscoveryClient implements ReactiveDiscoveryCli
     @Override
     public int getOrder() {
         return client.getOrder();
+    }
+
+    private <T> Flux<T> lookUp(Supplier<List<T>> answer) {
+        return Flux.defer(
+                () ->
+                        client.isReady()
+                                ? Flux.fromIterable(answer.get())
+                                : Mono.fromSupplier(answer)
+                                        .subscribeOn(Schedulers.boundedElastic())
+                                        .flatMapIterable(list -> list));
     }
 }

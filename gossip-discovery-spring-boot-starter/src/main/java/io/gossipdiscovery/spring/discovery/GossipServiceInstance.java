@@ -39,6 +39,7 @@ public final class GossipServiceInstance implements ServiceInstance {
         this.uri = URI.create(scheme + "://" + host + port);
     }
 
+    /** Returns the instance as its node has announced it. */
     public Instance instance() {
         return instance;
     }
@@ -93,10 +94,11 @@ public final class GossipServiceInstance implements ServiceInstance {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof GossipServiceInstance that
-                && instance.key().equals(that.instance.key())
-                && uri.equals(that.uri)
-                && metadata.equals(that.metadata);
+        return other == this
+                || other instanceof GossipServiceInstance that
+                        && instance.key().equals(that.instance.key())
+                        && uri.equals(that.uri)
+                        && metadata.equals(that.metadata);
     }
 
     @Override

@@ -4,10 +4,10 @@ import org.springframework.cloud.client.ServiceInstance;
 
 /**
  * Selects the instances that this application uses. Discovery clients, load balancer and events see
- * only the instances that all beans of this type accept.
+ * only the instances that all beans of this type accept. The actuator shows the others as filtered.
  *
  * <p>The result must depend on the instance only, because it is cached until an instance of the
- * service changes. Must not block.
+ * service changes. It runs on the threads that look up instances, and must not block.
  */
 @FunctionalInterface
 public interface InstanceFilter {

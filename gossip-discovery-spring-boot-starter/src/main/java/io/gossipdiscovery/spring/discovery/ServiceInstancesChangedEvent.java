@@ -5,7 +5,8 @@ import org.springframework.cloud.client.ServiceInstance;
 import java.util.List;
 
 /**
- * Published when the result of {@code DiscoveryClient.getInstances} changes for a service. A slow
+ * Published when the result of {@code DiscoveryClient.getInstances} changes for a service. An
+ * ejection is no such change. Listeners run one after the other on a thread of the starter. A slow
  * listener may miss intermediate states.
  *
  * @param service name of the service

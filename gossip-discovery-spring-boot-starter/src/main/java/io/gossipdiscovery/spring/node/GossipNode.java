@@ -4,12 +4,10 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.config.BindConfig;
 import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.node.Network;
-import io.gossipdiscovery.node.StartFailedException;
-import io.gossipdiscovery.seeds.SeedSource;
-import io.gossipdiscovery.seeds.Seeds;
-import io.gossipdiscovery.spring.network.BindMapping;
-import io.gossipdiscovery.swim.runtime.SwimListener;
+import io.gossipdiscovery.config.StartFailedException;
+import io.gossipdiscovery.internal.catalog.MemberCatalog;
+import io.gossipdiscovery.spring.internal.network.BindMapping;
+import io.gossipdiscovery.spring.internal.node.FirstView;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -18,19 +16,19 @@ import org.springframework.boot.SpringBootVersion;
 import org.springframework.context.SmartLifecycle;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.Stream;
+import java.util.function.Function;
 
 /**
  * Starts and stops the node with the application context.
  *
  * <p>Each start creates a new {@link GossipDiscovery}, because a node that has left cannot rejoin.
  * Other beans therefore keep a reference to this object instead. The node starts before all other
- * beans and stops after them. Thread-safe. Reading takes no lock.
+ * beans and stops after them. If a bean looks up a service while it is being created, the node
+ * starts even earlier. Thread-safe. Reading takes no lock.
  */
 public final class GossipNode implements SmartLifecycle, AutoCloseable {
     /**
@@ -44,45 +42,36 @@ public final class GossipNode implements SmartLifecycle, AutoCloseable {
     private static final Duration SLACK = Duration.ofSeconds(1);
 
     private final GossipConfig config;
-    private final Network network;
-    private final Seeds seeds;
     private final Duration grace;
-    private final SwimListener[] listeners;
+    private final Function<GossipConfig, GossipDiscovery> starter;
     private volatile @Nullable GossipDiscovery latest;
     private volatile boolean running;
+    private volatile @Nullable FirstView firstView;
+    private volatile boolean isClosed;
 
     /**
      * Creates a node that uses the real network and joins through the seeds in {@code config}.
      *
      * @param grace maximum time for the last events and the leave message at shutdown
      */
-    public GossipNode(GossipConfig config, Duration grace, List<SwimListener> listeners) {
-        this(config, Network.SOCKETS, List.of(), grace, listeners);
+    public GossipNode(GossipConfig config, Duration grace) {
+        this(config, grace, GossipDiscovery::start);
     }
 
     /**
-     * Creates a node. {@link #start} starts it.
+     * Creates a node that starts in another way, for example with more seeds.
      *
-     * @param sources additional seeds
-     * @param grace maximum time for the last events and the leave message
-     * @param listeners callbacks on the network thread, which must not block
+     * @param grace maximum time for the last events and the leave message at shutdown
+     * @param starter starts a node with the settings that it gets, at each start of the context
      */
     public GossipNode(
-            GossipConfig config,
-            Network network,
-            List<SeedSource> sources,
-            Duration grace,
-            List<SwimListener> listeners) {
+            GossipConfig config, Duration grace, Function<GossipConfig, GossipDiscovery> starter) {
         this.config = config;
-        this.network = network;
-        this.seeds =
-                new Seeds(
-                        Stream.concat(config.seeds().stream().map(Seeds::parse), sources.stream())
-                                .toList());
         this.grace = grace;
-        this.listeners = listeners.toArray(new SwimListener[0]);
+        this.starter = starter;
     }
 
+    /** Returns the settings of the node. */
     public GossipConfig config() {
         return config;
     }
@@ -90,10 +79,6 @@ public final class GossipNode implements SmartLifecycle, AutoCloseable {
     /** Returns the maximum time for the last events and the leave message at shutdown. */
     public Duration grace() {
         return grace;
-    }
-
-    public Seeds seeds() {
-        return seeds;
     }
 
     /**
@@ -113,15 +98,47 @@ public final class GossipNode implements SmartLifecycle, AutoCloseable {
     /** Returns the services that the node knows, or last knew if it has stopped. */
     public Catalog catalog() {
         GossipDiscovery node = latest;
-        return node == null ? Catalog.EMPTY : node.catalog();
+        return node == null ? MemberCatalog.EMPTY : node.catalog();
+    }
+
+    /**
+     * Returns the same as {@link #catalog}, but not before the node has had a chance to join.
+     * Starts the node if it has never run. Blocks only in the first 5 s after the node's start, or
+     * 2 s if no seed answers.
+     *
+     * @throws StartFailedException if this call starts the node, and it cannot listen
+     */
+    public Catalog awaitCatalog() {
+        if (firstView == null) {
+            startIfNew();
+        }
+        FirstView view = firstView;
+        if (view != null) {
+            view.await();
+        }
+        return catalog();
+    }
+
+    /** Returns whether {@link #awaitCatalog} returns without blocking. */
+    public boolean isCatalogReady() {
+        FirstView view = firstView;
+        return view == null ? isClosed : view.isOver();
+    }
+
+    private synchronized void startIfNew() {
+        if (latest == null && !isClosed) {
+            start();
+        }
     }
 
     /** Binds the port and returns. The node joins the cluster in the background. */
     @Override
     public synchronized void start() {
         if (!running) {
-            latest = startNode();
+            GossipDiscovery node = startNode();
+            latest = node;
             running = true;
+            firstView = new FirstView(node);
         }
     }
 
@@ -150,6 +167,7 @@ public final class GossipNode implements SmartLifecycle, AutoCloseable {
     /** Closes the node without sending a leave message. Does nothing after {@link #stop}. */
     @Override
     public synchronized void close() {
+        isClosed = true;
         GossipDiscovery node = latest;
         if (running && node != null) {
             running = false;
@@ -166,7 +184,7 @@ public final class GossipNode implements SmartLifecycle, AutoCloseable {
      * Returns false, so the node keeps running while Spring pauses the application context.
      * Otherwise every pause would make the node leave the cluster and join again.
      */
-    @Override
+    // No @Override, because Spring Framework 6 has no pause.
     public boolean isPauseable() {
         return false;
     }
@@ -196,8 +214,8 @@ public final class GossipNode implements SmartLifecycle, AutoCloseable {
     }
 
     private GossipDiscovery startNode(GossipConfig config) {
-        GossipDiscovery node = GossipDiscovery.start(config, seeds, network, listeners);
-        node.addFact("spring-boot", SpringBootVersion.getVersion());
+        GossipDiscovery node = starter.apply(config);
+        node.diagnostics().addSetting("spring-boot", SpringBootVersion.getVersion());
         return node;
     }
 

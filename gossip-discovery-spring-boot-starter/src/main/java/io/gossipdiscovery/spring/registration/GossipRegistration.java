@@ -3,17 +3,21 @@ package io.gossipdiscovery.spring.registration;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 
+import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.serviceregistry.Registration;
 
 import java.net.URI;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /**
- * An instance that this application registers. The port of the application itself is 0 until its
- * web server has started. Thread-safe.
+ * An instance that this application registers. Until its web server has started, the application
+ * itself has the port of {@code server.port}, which is 0 for a random one. Thread-safe.
  */
 public final class GossipRegistration implements Registration {
     private volatile GossipServiceInstance current;
+    private volatile Runnable publisher = () -> {};
 
     /**
      * Creates a registration, for example for a gRPC server of this process.
@@ -31,7 +35,43 @@ public final class GossipRegistration implements Registration {
 
     /** Replaces the instance locally. Register this object again to publish the change. */
     public void update(Instance instance) {
-        current = new GossipServiceInstance(instance);
+        change(before -> instance);
+    }
+
+    /** Does the same as {@link #update}, without losing a change that another thread makes. */
+    public synchronized void change(UnaryOperator<Instance> change) {
+        current = new GossipServiceInstance(change.apply(current.instance()));
+    }
+
+    /**
+     * Sets what runs after each change through {@link #getMetadata}, on the thread that has made
+     * it. The registry calls this. Applications need not.
+     */
+    public void onMetadataChange(Runnable publisher) {
+        this.publisher = publisher;
+    }
+
+    Map<String, String> metadataNow() {
+        return current.getMetadata();
+    }
+
+    /** Sets one entry, or removes it if the value is null. Returns its former value. */
+    @Nullable String setMetadata(String key, @Nullable String value) {
+        String before = swap(key, value);
+        try {
+            publisher.run();
+        } catch (IllegalArgumentException e) {
+            swap(key, before);
+            throw e;
+        }
+        return before;
+    }
+
+    private synchronized @Nullable String swap(String key, @Nullable String value) {
+        Map<String, String> metadata = new TreeMap<>(instance().metadata());
+        String before = value == null ? metadata.remove(key) : metadata.put(key, value);
+        update(instance().withMetadata(metadata));
+        return before;
     }
 
     @Override
@@ -64,9 +104,14 @@ public final class GossipRegistration implements Registration {
         return current.getUri();
     }
 
+    /**
+     * Returns the metadata as a map that the application may change at any time. Callers see each
+     * change. A change that is invalid or too large throws an {@link IllegalArgumentException}, and
+     * has no effect.
+     */
     @Override
     public Map<String, String> getMetadata() {
-        return current.getMetadata();
+        return new LiveMetadata(this);
     }
 
     @Override

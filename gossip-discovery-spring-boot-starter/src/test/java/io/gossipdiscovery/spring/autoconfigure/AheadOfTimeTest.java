@@ -2,10 +2,11 @@ package io.gossipdiscovery.spring.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.spring.actuator.GossipEndpoint;
-import io.gossipdiscovery.spring.actuator.GossipReport;
+import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor;
+import io.gossipdiscovery.spring.internal.actuator.ExplanationDescriptor;
+import io.gossipdiscovery.spring.internal.actuator.GossipEndpoint;
+import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.node.GossipNode;
-import io.gossipdiscovery.spring.settings.GossipDiscoveryProperties;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,7 +28,7 @@ import java.nio.file.Path;
 
 /**
  * Processes an application with the starter ahead of time and checks the result. The sample shows
- * that the generated code runs: {@code mvn -Paot -pl sample-app -am verify}.
+ * that the generated code runs: {@code ./dev aot}.
  */
 class AheadOfTimeTest {
     @TempDir Path generated;
@@ -74,14 +75,19 @@ class AheadOfTimeTest {
                     .accepts(hints);
         }
         assertThat(reflection.onMethodInvocation(GossipEndpoint.class, "explain")).accepts(hints);
-        assertThat(reflection.onMethodInvocation(GossipReport.class, "members")).accepts(hints);
-        assertThat(reflection.onMethodInvocation(GossipReport.MemberReport.class, "status"))
+        assertThat(reflection.onMethodInvocation(ExplanationDescriptor.class, "steps"))
+                .accepts(hints);
+        assertThat(reflection.onMethodInvocation(ClusterDescriptor.class, "members"))
+                .accepts(hints);
+        assertThat(
+                        reflection.onMethodInvocation(
+                                ClusterDescriptor.MemberDescriptor.class, "status"))
                 .accepts(hints);
     }
 
     @Test
     void hintsForNativeImagesCoverTheFilesOfTheClusterPage() {
-        String directory = "io/gossipdiscovery/spring/actuator/page/";
+        String directory = "io/gossipdiscovery/spring/internal/actuator/page/";
         for (String file : new String[] {"page.html", "lib/draw.js"}) {
             assertThat(RuntimeHintsPredicates.resource().forResource(directory + file))
                     .as(file)

@@ -4,21 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.spring.actuator.GossipEndpoint;
-import io.gossipdiscovery.spring.actuator.GossipHealthIndicator;
-import io.gossipdiscovery.spring.actuator.GossipInfoContributor;
-import io.gossipdiscovery.spring.actuator.GossipMeters;
-import io.gossipdiscovery.spring.actuator.KeySanitizer;
-import io.gossipdiscovery.spring.discovery.DiscoveryEvents;
 import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
 import io.gossipdiscovery.spring.discovery.GossipReactiveDiscoveryClient;
-import io.gossipdiscovery.spring.loadbalancer.CallOutcomes;
-import io.gossipdiscovery.spring.loadbalancer.OutlierEjection;
+import io.gossipdiscovery.spring.internal.actuator.GossipEndpoint;
+import io.gossipdiscovery.spring.internal.actuator.GossipHealthIndicator;
+import io.gossipdiscovery.spring.internal.actuator.GossipInfoContributor;
+import io.gossipdiscovery.spring.internal.actuator.GossipMeters;
+import io.gossipdiscovery.spring.internal.actuator.KeySanitizer;
+import io.gossipdiscovery.spring.internal.discovery.ChangePublisher;
+import io.gossipdiscovery.spring.internal.loadbalancer.CallOutcomes;
+import io.gossipdiscovery.spring.internal.loadbalancer.CallableInstances;
+import io.gossipdiscovery.spring.internal.registration.GossipAutoServiceRegistration;
+import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
+import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.node.GossipNode;
-import io.gossipdiscovery.spring.registration.GossipAutoServiceRegistration;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
-import io.gossipdiscovery.spring.registration.GossipServiceRegistry;
-import io.gossipdiscovery.spring.settings.GossipDiscoveryProperties;
 import io.micrometer.core.instrument.binder.MeterBinder;
 
 import org.junit.jupiter.api.Test;
@@ -99,11 +99,11 @@ class ConditionsTest {
                                 .hasSingleBean(GossipNode.class)
                                 .hasSingleBean(GossipDiscoveryClient.class)
                                 .hasSingleBean(GossipReactiveDiscoveryClient.class)
-                                .hasSingleBean(DiscoveryEvents.class)
+                                .hasSingleBean(ChangePublisher.class)
                                 .hasSingleBean(GossipServiceRegistry.class)
                                 .hasSingleBean(GossipRegistration.class)
                                 .hasSingleBean(GossipAutoServiceRegistration.class)
-                                .hasSingleBean(OutlierEjection.class)
+                                .hasSingleBean(CallableInstances.class)
                                 .hasSingleBean(CallOutcomes.class)
                                 .hasSingleBean(GossipHealthIndicator.class)
                                 .hasSingleBean(GossipEndpoint.class)
@@ -280,7 +280,7 @@ class ConditionsTest {
 
         @Bean
         GossipNode ownNode(GossipConfig config, GossipDiscoveryProperties properties) {
-            return new GossipNode(config, Duration.ofSeconds(1), List.of());
+            return new GossipNode(config, Duration.ofSeconds(1));
         }
 
         @Bean

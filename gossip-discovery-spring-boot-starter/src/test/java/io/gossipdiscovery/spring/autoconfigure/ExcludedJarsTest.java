@@ -1,6 +1,9 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
+import static io.gossipdiscovery.spring.BootLine.IS_BOOT_3;
+
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import org.apache.catalina.webresources.TomcatURLStreamHandlerFactory;
 import org.junit.jupiter.api.Tag;
@@ -36,10 +39,13 @@ class ExcludedJarsTest {
         "micrometer-(core|jakarta9|registry-prometheus), gossipEndpoint, gossipMeters",
         "spring-cloud-(starter-)?loadbalancer, gossipNode, callOutcomes",
         "spring-webflux|spring-boot-.*(flux|webclient), gossipNode,gossipReactiveDiscoveryClient",
-        "spring-boot-(web-server|tomcat|web|.*webmvc), gossipNode, gossipAutoServiceRegistration"
+        "spring-boot-(web-server|tomcat|web|.*webmvc)|tomcat-embed|jakarta.servlet"
+                + "|spring-web(mvc|flux),"
+                + " gossipNode, gossipAutoServiceRegistration"
     })
     void anApplicationStartsWithoutOptionalLibraries(String jars, String there, String missing)
             throws Exception {
+        assumeFalse(IS_BOOT_3 && jars.equals("spring-boot-health"), "Part of Actuator in Boot 3");
         List<String> beans = run(jars + "|" + EUREKA);
 
         assertThat(beans)

@@ -22,12 +22,13 @@ class LazyInitializationTest {
     /** Beans that only work when another bean calls them. */
     private static final Set<String> ASKED =
             Set.of(
+                    "callableInstances", // by the load balancer
                     "callOutcomes", // by each load-balanced call
                     "gossipDiscoveryClient",
                     "gossipHealthIndicator",
                     "gossipEndpoint",
+                    "gossipSettingsRefresh",
                     "gossipReactiveDiscoveryClient",
-                    "outlierEjection",
                     "resendingFeignCapability",
                     "resendingGatewayFilter",
                     "resendingWebClientFilter");

@@ -3,11 +3,11 @@ package io.gossipdiscovery.spring.autoconfigure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.seeds.SeedSource;
 import io.gossipdiscovery.spring.Applications;
-import io.gossipdiscovery.spring.actuator.GossipEndpoint;
-import io.gossipdiscovery.spring.actuator.GossipHealthIndicator;
+import io.gossipdiscovery.spring.internal.actuator.GossipEndpoint;
+import io.gossipdiscovery.spring.internal.actuator.GossipHealthIndicator;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.AfterEach;
@@ -46,7 +46,7 @@ class SeedSourcesTest {
                         "gossip.discovery.seeds=",
                         "management.endpoints.web.exposure.include=gossip");
         GossipNode two = node(context);
-        await().atMost(LIMIT).until(() -> two.seeds().answers().size() == 2);
+        await().atMost(LIMIT).until(() -> two.discovery().diagnostics().seeds().size() == 2);
         assertThat(two.discovery().members()).hasSize(1);
 
         context.getBean(Known.class).addresses.add(one.discovery().self().address());

@@ -12,6 +12,7 @@ import org.springframework.cloud.client.ServiceInstance;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 class GossipDiscoveryClientTest {
     private final SingleNode single = new SingleNode();
@@ -64,6 +65,18 @@ class GossipDiscoveryClientTest {
                     status == InstanceStatus.UP || status == InstanceStatus.DRAINING; // no other
             assertThat(client.getInstances("cart")).as(status.name()).hasSize(isCallable ? 1 : 0);
         }
+    }
+
+    @Test
+    void aFilterThatFailsRejectsTheInstance() {
+        register(
+                Instance.of("cart", "cart-1", "127.0.0.1", 8080).withMetadata(Map.of("tier", "1")));
+        register(Instance.of("cart", "cart-2", "127.0.0.1", 8081));
+        InstanceFilter filter = it -> Integer.parseInt(it.getMetadata().get("tier")) > 0;
+
+        assertThat(new GossipDiscoveryClient(single.node, 0, List.of(filter)).getInstances("cart"))
+                .extracting(ServiceInstance::getInstanceId)
+                .containsExactly("cart-1");
     }
 
     @Test

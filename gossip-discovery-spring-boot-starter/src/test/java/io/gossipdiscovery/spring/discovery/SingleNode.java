@@ -2,7 +2,7 @@ package io.gossipdiscovery.spring.discovery;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.spring.Settings;
-import io.gossipdiscovery.spring.node.ConfigMapping;
+import io.gossipdiscovery.spring.internal.node.ConfigMapping;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.awaitility.Awaitility;
@@ -21,8 +21,7 @@ public final class SingleNode implements AutoCloseable {
                     ConfigMapping.toConfig(
                             Settings.of(
                                     "bind.port=0", "seeds=", "cluster=test-" + UUID.randomUUID())),
-                    Duration.ofSeconds(1),
-                    List.of());
+                    Duration.ofSeconds(1));
 
     public SingleNode() {
         node.start();

@@ -2,18 +2,20 @@ package io.gossipdiscovery.spring.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.catalog.MemberCatalog;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.Settings;
+import io.gossipdiscovery.spring.internal.node.ConfigMapping;
 
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.UUID;
 
 class GossipNodeTest {
@@ -22,8 +24,7 @@ class GossipNodeTest {
                     ConfigMapping.toConfig(
                             Settings.of(
                                     "bind.port=0", "seeds=", "cluster=test-" + UUID.randomUUID())),
-                    Duration.ofSeconds(1),
-                    List.of());
+                    Duration.ofSeconds(1));
 
     @AfterEach
     void close() {
@@ -34,7 +35,7 @@ class GossipNodeTest {
     void aNodeThatWasNeverStartedHasAnEmptyCatalog() {
         assertThat(node.isRunning()).isFalse();
         assertThat(node.running()).isEmpty();
-        assertThat(node.catalog()).isSameAs(Catalog.EMPTY);
+        assertThat(node.catalog()).isSameAs(MemberCatalog.EMPTY);
         assertThatIllegalStateException().isThrownBy(node::discovery);
     }
 
@@ -67,11 +68,11 @@ class GossipNodeTest {
         node.discovery().register(Instance.of("cart", "cart-1", "127.0.0.1", 8080));
         Awaitility.await()
                 .atMost(Duration.ofSeconds(30))
-                .until(() -> node.catalog().routable("cart").size() == 1);
+                .until(() -> node.catalog().all("cart").size() == 1);
 
         node.close();
 
-        assertThat(node.catalog().routable("cart")).hasSize(1);
+        assertThat(node.catalog().all("cart")).hasSize(1);
         assertThat(node.isRunning()).isFalse();
     }
 
@@ -84,5 +85,28 @@ class GossipNodeTest {
         node.close();
 
         assertThat(node.isRunning()).isFalse();
+    }
+
+    @Test
+    void anEarlyLookUpStartsTheNodeAndEndsIfNoSeedAnswers() {
+        GossipConfig config = GossipConfig.local().seeds("127.0.0.1:1");
+        try (GossipNode alone = new GossipNode(config, Duration.ZERO)) {
+            assertThat(alone.isCatalogReady()).isFalse();
+
+            await().atMost(Duration.ofSeconds(30))
+                    .until(() -> alone.awaitCatalog().services().isEmpty());
+
+            assertThat(alone.isRunning()).isTrue();
+            assertThat(alone.isCatalogReady()).isTrue();
+        }
+    }
+
+    @Test
+    void aLookUpDoesNotStartAClosedNode() {
+        GossipNode closed = new GossipNode(GossipConfig.local(), Duration.ZERO);
+        closed.close();
+
+        assertThat(closed.awaitCatalog().services()).isEmpty();
+        assertThat(closed.isRunning()).isFalse();
     }
 }

@@ -1,19 +1,24 @@
 package io.gossipdiscovery.browser;
 
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
 import static java.lang.Boolean.TRUE;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.node.Network;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
-import io.gossipdiscovery.node.Network;
+import io.gossipdiscovery.spring.discovery.InstanceFilter;
 import io.gossipdiscovery.spring.node.GossipNode;
-import io.gossipdiscovery.test.MemoryNetwork;
+import io.gossipdiscovery.test.internal.MemoryNetwork;
 
 import org.awaitility.Awaitility;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -33,15 +38,29 @@ import java.util.function.Predicate;
 final class Cluster implements AutoCloseable {
     private static final String NAME = "production";
     private static final String KEY = "kW6m0PNm3WbmYc1nYg9hLr0lQyJm7S2cXo5vT8aUeZk=";
-    private static final String SEED = "10.1.0.2:7946";
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final List<String> ZONES = List.of("a", "b", "c");
 
+    /** The application has a filter that excludes the instances of this version. */
+    static final String FILTERED_VERSION = "0.0.1";
+
     private final Map<String, GossipDiscovery> members = new HashMap<>();
+    private final int network;
+    private final String seed;
     private final ConfigurableApplicationContext application;
 
     /** Starts the application, which is {@code gateway-1} in zone a. */
     Cluster() {
+        this(10);
+    }
+
+    /**
+     * @param network first number of all addresses. With 127, all members seem to run on one
+     *     machine
+     */
+    Cluster(int network) {
+        this.network = network;
+        seed = network + ".1.0.2:7946";
         application =
                 new SpringApplicationBuilder(Application.class)
                         .registerShutdownHook(false)
@@ -55,10 +74,10 @@ final class Cluster implements AutoCloseable {
                                 "--gossip.discovery.cluster=" + NAME,
                                 "--gossip.discovery.instance-id=gateway-1",
                                 "--gossip.discovery.zone=a",
-                                "--gossip.discovery.bind.address=10.1.0.2",
+                                "--gossip.discovery.bind.address=" + network + ".1.0.2",
                                 "--gossip.discovery.bind.port=7946",
                                 "--gossip.discovery.security.key=" + KEY,
-                                "--gossip.discovery.seeds=" + SEED,
+                                "--gossip.discovery.seeds=" + seed,
                                 "--gossip.discovery.join.timeout=0s");
     }
 
@@ -73,22 +92,43 @@ final class Cluster implements AutoCloseable {
         for (int number = first; number <= last; number++) {
             int zone = (number - 1) % ZONES.size();
             int subnet = Math.floorMod(service.hashCode(), 250) + 1;
-            String host = "10.%d.%d.%d".formatted(zone + 1, subnet, number);
-            GossipConfig config =
-                    GossipConfig.lan()
-                            .cluster(NAME)
-                            .key(KEY)
-                            .bind(host, 7946)
-                            .labels(Map.of("zone", ZONES.get(zone)));
-            GossipDiscovery member =
-                    GossipDiscovery.start(
-                            config,
-                            () -> List.of(Address.parse(SEED)),
-                            application.getBean(Network.class));
-            String id = service + "-" + number;
-            member.register(Instance.of(service, id, host, 8080).withVersion(version));
-            members.put(id, member);
+            String host = "%d.%d.%d.%d".formatted(network, zone + 1, subnet, number);
+            start(
+                    Instance.of(service, service + "-" + number, host, 8080).withVersion(version),
+                    zone);
         }
+    }
+
+    /** Starts the first instance of a service at the address that another instance had. */
+    void startInPlaceOf(String id, String service, String version) {
+        String host = members.get(id).registered().get(0).host();
+        start(Instance.of(service, service + "-1", host, 8080).withVersion(version), 0);
+    }
+
+    private void start(Instance instance, int zone) {
+        GossipConfig config =
+                GossipConfig.lan()
+                        .cluster(NAME)
+                        .key(KEY)
+                        .bind(instance.host(), 7946)
+                        .labels(Map.of("zone", ZONES.get(zone)));
+        GossipDiscovery member =
+                RunningNode.start(
+                        config,
+                        () -> List.of(Address.parse(seed)),
+                        application.getBean(Network.class));
+        member.register(instance.withMetadata(Map.of("zone", ZONES.get(zone))));
+        members.put(instance.id(), member);
+    }
+
+    /** Lets the application call a service that has no instance. */
+    void failToCall(String service) {
+        assertThatIllegalStateException()
+                .isThrownBy(
+                        () ->
+                                application
+                                        .getBean(LoadBalancerClient.class)
+                                        .execute(service, instance -> "answer"));
     }
 
     /** Changes the status of an instance. */
@@ -99,7 +139,7 @@ final class Cluster implements AutoCloseable {
 
     /** Adds a fact to the settings of an instance's member. */
     void addFact(String id, String name, String value) {
-        members.get(id).addFact(name, value);
+        members.get(id).diagnostics().addSetting(name, value);
     }
 
     /** Stops the member of an instance as a normal shutdown does. */
@@ -117,7 +157,7 @@ final class Cluster implements AutoCloseable {
         await(
                 node ->
                         node.catalog().services().stream()
-                                        .mapToInt(it -> node.catalog().routable(it).size())
+                                        .mapToInt(it -> node.route(it).entries().size())
                                         .sum()
                                 == instances);
     }
@@ -134,7 +174,8 @@ final class Cluster implements AutoCloseable {
                             .allMatch(
                                     it ->
                                             TRUE.equals(
-                                                    node.explain(it.id().address())
+                                                    node.diagnostics()
+                                                            .explain(it.id().address())
                                                             .agreement()
                                                             .isSame()));
                 });
@@ -155,6 +196,11 @@ final class Cluster implements AutoCloseable {
     @EnableAutoConfiguration
     @Import(LargeClusterController.class)
     static class Application {
+        @Bean
+        InstanceFilter filter() {
+            return instance -> !FILTERED_VERSION.equals(instance.getMetadata().get("version"));
+        }
+
         @Bean
         Network network() {
             return new MemoryNetwork();

@@ -39,6 +39,24 @@ class ClusterPageTest {
     }
 
     @Test
+    void listsAsNotCalledWhatRoutingLeavesOut() {
+        cluster.start("stock", "5.0.3", 1, 1);
+        cluster.start("stock", Cluster.FILTERED_VERSION, 2, 2);
+        cluster.start("stock", "5.0.3", 3, 3);
+        cluster.announce("stock-1", InstanceStatus.DRAINING);
+        browser.open(cluster.url("/actuator/gossip"));
+        String list = "#not-called + ul";
+        browser.await(list, "Excluded by an InstanceFilter of this application.");
+        browser.await(list, "Finishing its calls before it stops.");
+
+        cluster.announce("stock-3", InstanceStatus.OUT_OF_SERVICE);
+
+        browser.await(list, "Taken out of service");
+        browser.await(list + ":not(:has([data-show='stock-1']))", "stock-2");
+        assertPageIsClean();
+    }
+
+    @Test
     void comparesTheSettingsOfAllMembers() {
         cluster.start("stock", "5.0.3", 1, 2);
         cluster.awaitCallable(3);

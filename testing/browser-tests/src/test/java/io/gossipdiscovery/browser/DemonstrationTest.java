@@ -25,6 +25,7 @@ class DemonstrationTest {
     void thePageShowsAKilledInstanceAndTheReason() {
         browser.open(demonstration.startFirst());
         browser.await(".counts", "1 up");
+        browser.await("#try-it", "Try it");
         demonstration.start(2);
         browser.await(".counts", "3 up");
 
@@ -40,7 +41,7 @@ class DemonstrationTest {
         assertThat(browser.consoleMessages()).isEmpty();
 
         demonstration.press("s");
-        browser.await(".last-hour", "stopped");
+        browser.await(".last-hour:not(:has([href='#out-of-service']))", "stopped");
         demonstration.press("n");
         browser.await(".counts", "2 up");
     }

@@ -1,10 +1,9 @@
 package io.gossipdiscovery.browser;
 
-import io.gossipdiscovery.spring.actuator.ExplanationReport;
-import io.gossipdiscovery.spring.actuator.GossipEndpoint;
-import io.gossipdiscovery.spring.actuator.GossipReport;
-import io.gossipdiscovery.spring.actuator.GossipReport.InstanceReport;
-import io.gossipdiscovery.spring.actuator.GossipReport.MemberReport;
+import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor;
+import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.InstanceDescriptor;
+import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.MemberDescriptor;
+import io.gossipdiscovery.spring.internal.actuator.GossipEndpoint;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -40,15 +39,15 @@ class LargeClusterController {
     }
 
     @GetMapping(produces = "application/json")
-    @Nullable GossipReport report(@RequestParam(required = false) @Nullable String version) {
-        GossipReport real = endpoint.report(version, null);
+    @Nullable ClusterDescriptor report(@RequestParam(required = false) @Nullable String version) {
+        ClusterDescriptor real = endpoint.report(version, null);
         if (real == null || real.members() == null || real.services() == null) {
             return real; // nothing has changed
         }
-        List<MemberReport> members = new ArrayList<>(real.members());
-        Map<String, List<InstanceReport>> services = new TreeMap<>(real.services());
-        MemberReport member = members.get(1);
-        InstanceReport instance = real.services().get("stock").get(0);
+        List<MemberDescriptor> members = new ArrayList<>(real.members());
+        Map<String, List<InstanceDescriptor>> services = new TreeMap<>(real.services());
+        MemberDescriptor member = members.get(1);
+        InstanceDescriptor instance = real.services().get("stock").get(0);
         for (int i = 0; i < COPIES; i++) {
             String service = "service-" + i % SERVICES;
             String name = service + "-" + i / SERVICES;
@@ -57,13 +56,14 @@ class LargeClusterController {
             services.computeIfAbsent(service, it -> new ArrayList<>())
                     .add(copy(instance, name, host));
         }
-        return new GossipReport(
+        return new ClusterDescriptor(
                 real.time(),
                 real.version(),
                 real.cluster(),
                 real.self(),
                 members,
                 services,
+                real.absent(),
                 real.events(),
                 real.counters(),
                 null);
@@ -71,13 +71,13 @@ class LargeClusterController {
 
     /** Explains {@code stock-1} instead of its copy. */
     @GetMapping("/{member}")
-    @Nullable ExplanationReport explain(@PathVariable String member) {
+    @Nullable Object explain(@PathVariable String member) {
         return endpoint.explain("stock-1");
     }
 
-    private static MemberReport copy(
-            MemberReport member, String name, String address, String service) {
-        return new MemberReport(
+    private static MemberDescriptor copy(
+            MemberDescriptor member, String name, String address, String service) {
+        return new MemberDescriptor(
                 name,
                 address,
                 address + "#1",
@@ -94,8 +94,8 @@ class LargeClusterController {
                 member.disagreesSince());
     }
 
-    private static InstanceReport copy(InstanceReport instance, String id, String host) {
-        return new InstanceReport(
+    private static InstanceDescriptor copy(InstanceDescriptor instance, String id, String host) {
+        return new InstanceDescriptor(
                 id,
                 host,
                 instance.port(),
@@ -106,7 +106,9 @@ class LargeClusterController {
                 instance.state(),
                 instance.since(),
                 instance.callable(),
+                instance.reason(),
                 instance.override(),
-                instance.ejection());
+                instance.ejection(),
+                null);
     }
 }

@@ -57,6 +57,27 @@ class PicturesTest {
         save("death", "aside", "aside .steps");
     }
 
+    @Test
+    void anOutage() throws IOException {
+        cluster.start("cart", "1.14.2", 1, 6);
+        cluster.start("orders", "2.4.0", 1, 6);
+        cluster.start("payments", "3.2.0", 1, 1);
+        cluster.start("stock", "5.0.3", 1, 2);
+        cluster.awaitCallable(16);
+        browser.open(cluster.url("/actuator/gossip"));
+
+        cluster.leave("payments-1");
+        cluster.kill("stock-1");
+        cluster.kill("stock-2");
+        cluster.failToCall("order");
+
+        browser.await(".counts", "2 dead");
+        browser.await("h1", "payments and stock have no healthy instance.");
+        cluster.awaitAgreement();
+        browser.await(".counts", "agree");
+        save("outage", "body", "#not-called + .rows");
+    }
+
     private void save(String name, String first, String last) throws IOException {
         Files.write(DIRECTORY.resolve(name + ".png"), browser.picture(first, last));
     }

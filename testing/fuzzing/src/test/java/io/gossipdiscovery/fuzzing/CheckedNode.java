@@ -1,27 +1,27 @@
 package io.gossipdiscovery.fuzzing;
 
 import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.config.SuspicionConfig;
-import io.gossipdiscovery.config.SyncConfig;
+import io.gossipdiscovery.internal.swim.NodeMemory;
+import io.gossipdiscovery.internal.swim.Swim;
+import io.gossipdiscovery.internal.swim.membership.MemberList;
+import io.gossipdiscovery.internal.swim.membership.MemberState;
+import io.gossipdiscovery.internal.swim.message.Message;
+import io.gossipdiscovery.internal.swim.message.MetadataCodec;
+import io.gossipdiscovery.internal.swim.message.Packet;
+import io.gossipdiscovery.internal.swim.message.PacketReader;
+import io.gossipdiscovery.internal.swim.message.Rumor;
+import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.swim.message.WireFormat;
+import io.gossipdiscovery.internal.swim.message.WireVersions;
+import io.gossipdiscovery.internal.swim.runtime.Outbox;
+import io.gossipdiscovery.internal.swim.runtime.SwimListener;
+import io.gossipdiscovery.internal.swim.runtime.TcpOutcome;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.model.Visibility;
-import io.gossipdiscovery.swim.Swim;
-import io.gossipdiscovery.swim.membership.MemberList;
-import io.gossipdiscovery.swim.membership.MemberState;
-import io.gossipdiscovery.swim.message.Message;
-import io.gossipdiscovery.swim.message.MetadataCodec;
-import io.gossipdiscovery.swim.message.Packet;
-import io.gossipdiscovery.swim.message.PacketReader;
-import io.gossipdiscovery.swim.message.Rumor;
-import io.gossipdiscovery.swim.message.TransportKind;
-import io.gossipdiscovery.swim.message.WireFormat;
-import io.gossipdiscovery.swim.runtime.Outbox;
-import io.gossipdiscovery.swim.runtime.SwimListener;
-import io.gossipdiscovery.swim.runtime.TcpEvent;
 
 import org.jspecify.annotations.Nullable;
 
@@ -51,20 +51,18 @@ final class CheckedNode implements Outbox, SwimListener {
     private static final GossipConfig CONFIG =
             GossipConfig.local()
                     .suspicion(
-                            new SuspicionConfig(
-                                    Duration.ofMillis(500),
-                                    3,
-                                    3,
-                                    Duration.ofSeconds(2),
-                                    Duration.ofSeconds(3),
-                                    1))
+                            it ->
+                                    it.withMinimum(Duration.ofMillis(500))
+                                            .withFrozenTimeout(Duration.ofSeconds(2))
+                                            .withIsolationTimeout(Duration.ofSeconds(3))
+                                            .withFlapLimit(1))
                     .sync(
-                            new SyncConfig(
-                                    Duration.ofMillis(200),
-                                    Duration.ofMillis(500),
-                                    Duration.ofSeconds(2),
-                                    Duration.ofSeconds(2),
-                                    Duration.ofSeconds(10)));
+                            it ->
+                                    it.withQuiet(Duration.ofMillis(200))
+                                            .withInterval(Duration.ofMillis(500))
+                                            .withJoinInterval(Duration.ofSeconds(2))
+                                            .withRejoinInterval(Duration.ofSeconds(2))
+                                            .withForgetAfter(Duration.ofSeconds(10)));
 
     /** The order in which news about a member replaces older news. */
     private static final Comparator<Member> BY_NEWS =
@@ -100,7 +98,14 @@ final class CheckedNode implements Outbox, SwimListener {
         this.address = id.address();
         this.network = network;
         RandomGenerator random = new SplittableRandom(id.address().low());
-        swim = new Swim(id, CONFIG, random, this, event -> event.accept(this));
+        swim =
+                new Swim(
+                        id,
+                        CONFIG,
+                        WireVersions.CURRENT,
+                        random,
+                        this,
+                        event -> event.accept(this));
     }
 
     Address address() {
@@ -134,7 +139,7 @@ final class CheckedNode implements Outbox, SwimListener {
 
     void lifelineBroken(long now, Address to) {
         if (lifelines.remove(to)) {
-            swim.tcpChanged(now, to, TcpEvent.LIFELINE_BROKEN);
+            swim.tcpChanged(now, to, TcpOutcome.LIFELINE_BROKEN);
         }
     }
 
@@ -203,7 +208,11 @@ final class CheckedNode implements Outbox, SwimListener {
     private List<Rumor> view(long now) {
         byte[] request = Packets.write(Packets.PEER, 0, new Message.ViewRequest(), List.of());
         return swim
-                .answerReader(now, address, ByteBuffer.wrap(request), member -> List.of())
+                .answerReader(
+                        now,
+                        address,
+                        ByteBuffer.wrap(request),
+                        new NodeMemory(member -> List.of(), List::of))
                 .stream()
                 .flatMap(part -> reader.read(TransportKind.TCP, address, part).rumors().stream())
                 .toList();
@@ -286,7 +295,7 @@ final class CheckedNode implements Outbox, SwimListener {
     }
 
     @Override
-    public void visibilityReached(long waitId, Visibility visibility) {
+    public void visibilityWaitEnded(long waitId, Visibility visibility) {
         require(waits.remove(waitId), "ends a wait twice");
     }
 

@@ -1,15 +1,16 @@
 package io.gossipdiscovery.fuzzing;
 
+import io.gossipdiscovery.internal.swim.message.InvalidPacketException;
+import io.gossipdiscovery.internal.swim.message.Message;
+import io.gossipdiscovery.internal.swim.message.Packet;
+import io.gossipdiscovery.internal.swim.message.PacketReader;
+import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.swim.message.WireVersions;
+import io.gossipdiscovery.internal.swim.runtime.TcpOutcome;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeMetadata;
-import io.gossipdiscovery.swim.message.InvalidPacketException;
-import io.gossipdiscovery.swim.message.Message;
-import io.gossipdiscovery.swim.message.Packet;
-import io.gossipdiscovery.swim.message.PacketReader;
-import io.gossipdiscovery.swim.message.TransportKind;
-import io.gossipdiscovery.swim.runtime.TcpEvent;
 
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -53,8 +54,8 @@ final class FuzzedPair implements CheckedNode.Network {
             case WAIT -> runFor(nanos, false);
             case PAUSE -> runFor(nanos, true);
             case CONNECT -> isConnected = argument % 2 == 1;
-            case TCP_ACCEPTED -> node.swim.tcpChanged(now, member(argument), TcpEvent.ACCEPTED);
-            case TCP_REFUSED -> node.swim.tcpChanged(now, member(argument), TcpEvent.REFUSED);
+            case TCP_ACCEPTED -> node.swim.tcpChanged(now, member(argument), TcpOutcome.ACCEPTED);
+            case TCP_REFUSED -> node.swim.tcpChanged(now, member(argument), TcpOutcome.REFUSED);
             case LIFELINE_BROKEN -> node.lifelineBroken(now, member(argument));
             case CHECK_NOW -> node.swim.checkNow(now, member(argument));
             case REGISTER -> register(argument);
@@ -87,7 +88,9 @@ final class FuzzedPair implements CheckedNode.Network {
         try {
             Packet read = reader.read(transport, from, ByteBuffer.wrap(packet));
             from = read.sender().address();
-            packet = answerLatest(read);
+            if (WireVersions.CURRENT.contains(read.header().version())) {
+                packet = answerLatest(read);
+            }
         } catch (InvalidPacketException e) {
             // the node has to reject it
         }

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 
-import io.gossipdiscovery.swim.message.InvalidPacketException;
-import io.gossipdiscovery.swim.message.Packet;
-import io.gossipdiscovery.swim.message.PacketReader;
-import io.gossipdiscovery.swim.message.Rumor;
-import io.gossipdiscovery.swim.message.TransportKind;
+import io.gossipdiscovery.internal.swim.message.InvalidPacketException;
+import io.gossipdiscovery.internal.swim.message.Packet;
+import io.gossipdiscovery.internal.swim.message.PacketReader;
+import io.gossipdiscovery.internal.swim.message.Rumor;
+import io.gossipdiscovery.internal.swim.message.TransportKind;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.provider.MethodSource;

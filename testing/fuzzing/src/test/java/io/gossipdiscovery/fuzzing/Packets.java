@@ -2,19 +2,21 @@ package io.gossipdiscovery.fuzzing;
 
 import static io.gossipdiscovery.model.FailureEvidence.NO_REPLY;
 
+import io.gossipdiscovery.diagnostics.EndedInstance;
+import io.gossipdiscovery.internal.swim.message.Message;
+import io.gossipdiscovery.internal.swim.message.MetadataCodec;
+import io.gossipdiscovery.internal.swim.message.PacketWriter;
+import io.gossipdiscovery.internal.swim.message.Rumor;
+import io.gossipdiscovery.internal.swim.message.RumorCodec;
+import io.gossipdiscovery.internal.swim.message.WireFormat;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.FailureEvidence;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
-import io.gossipdiscovery.swim.message.Message;
-import io.gossipdiscovery.swim.message.MetadataCodec;
-import io.gossipdiscovery.swim.message.PacketWriter;
-import io.gossipdiscovery.swim.message.Rumor;
-import io.gossipdiscovery.swim.message.RumorCodec;
-import io.gossipdiscovery.swim.message.WireFormat;
 
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
@@ -30,10 +32,10 @@ final class Packets {
     static final NodeId PEER = new NodeId(Address.parse("10.0.0.2:7946"), 10);
     private static final NodeId OTHER = new NodeId(Address.parse("[2001:db8::3]:7946"), 10);
 
-    /** Magic, version, type, checksum and cluster tag. */
-    static final int HEADER_BYTES = 16;
+    /** Magic, checksum and cluster tag. */
+    static final int HEADER_BYTES = 14;
 
-    private static final int CHECKSUM_AT = 4;
+    private static final int CHECKSUM_AT = 2;
 
     private Packets() {}
 
@@ -60,12 +62,24 @@ final class Packets {
                         new Message.MetadataRequest(List.of(SELF, OTHER)),
                         new Message.Replaced(0, PEER.generation()),
                         new Message.ViewRequest(),
-                        new Message.ReportRequest(OTHER.address()),
+                        new Message.DetailsRequest(OTHER.address()),
                         new Message.Unreachable("10.0.0.1", 8080),
                         new Message.Events(1, 1, 2, 1, true, events),
                         new Message.EventRequest(0, 1),
                         new Message.Question(1, "q", new byte[] {1}),
-                        new Message.Answer(1, new byte[] {1}));
+                        new Message.Answer(1, new byte[] {1}),
+                        new Message.EndedRequest(),
+                        new Message.Ended(
+                                List.of(
+                                        new EndedInstance(
+                                                OTHER,
+                                                metadata()
+                                                        .instances()
+                                                        .get(0)
+                                                        .withMetadata(Map.of()),
+                                                EndedInstance.Cause.DIED,
+                                                Instant.EPOCH,
+                                                NO_REPLY))));
         List<Rumor> rumors =
                 List.of(
                         new Rumor.Alive(OTHER, 1),
@@ -109,12 +123,10 @@ final class Packets {
     static byte[] withValidHeader(byte[] packet) {
         byte[] valid = packet.clone();
         if (valid.length >= HEADER_BYTES) {
-            byte type = valid[CHECKSUM_AT - 1];
             ByteBuffer header = ByteBuffer.wrap(valid);
-            header.putShort(WireFormat.MAGIC).put(WireFormat.VERSION).put(type);
+            header.putShort(WireFormat.MAGIC);
             header.putInt(0).putLong(WireFormat.clusterTag(CLUSTER));
             CRC32C checksum = new CRC32C();
-            checksum.update(type);
             int covered = CHECKSUM_AT + Integer.BYTES;
             checksum.update(valid, covered, valid.length - covered);
             header.putInt(CHECKSUM_AT, (int) checksum.getValue());

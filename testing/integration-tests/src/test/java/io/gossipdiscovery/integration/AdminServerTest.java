@@ -8,57 +8,215 @@ import static org.awaitility.Awaitility.await;
 import com.jayway.jsonpath.JsonPath;
 
 import de.codecentric.boot.admin.server.config.EnableAdminServer;
+import de.codecentric.boot.admin.server.domain.entities.Instance;
+import de.codecentric.boot.admin.server.domain.entities.InstanceRepository;
+import de.codecentric.boot.admin.server.domain.events.InstanceEvent;
+import de.codecentric.boot.admin.server.domain.events.InstanceStatusChangedEvent;
+import de.codecentric.boot.admin.server.notify.AbstractStatusChangeNotifier;
 
+import io.gossipdiscovery.spring.node.GossipNode;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.LivenessState;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
+import org.springframework.cloud.netflix.eureka.server.EnableEurekaServer;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-import java.util.List;
-import java.util.Map;
+import reactor.core.publisher.Mono;
 
-/** Spring Boot Admin finds applications through the discovery client. */
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+
+/** A real Spring Boot Admin without any setting of its own. It has Eureka's client, too. */
+@TestInstance(Lifecycle.PER_CLASS)
 class AdminServerTest {
+    private static final String ONLY_EUREKA = "gossip.discovery.enabled=false";
+
+    private final Applications applications = new Applications();
+    private ConfigurableApplicationContext admin;
+
+    @BeforeAll
+    void start() {
+        String server =
+                Applications.port(
+                        applications.start(
+                                "eureka-server",
+                                EurekaServer.class,
+                                ONLY_EUREKA,
+                                "eureka.client.enabled=true",
+                                "eureka.client.register-with-eureka=false",
+                                "eureka.client.fetch-registry=false",
+                                "eureka.instance.hostname=localhost",
+                                "eureka.server.use-read-only-response-cache=false",
+                                "eureka.server.wait-time-in-ms-when-sync-empty=0"));
+        applications.start("legacy", ShopApplication.class, withEureka(server, ONLY_EUREKA));
+        admin =
+                applications.start(
+                        "admin",
+                        Admin.class,
+                        withEureka(server, "eureka.client.register-with-eureka=false"));
+    }
+
+    @AfterAll
+    void close() {
+        applications.close();
+    }
 
     @Test
-    void anApplicationIsListedWithItsManagementPort() {
-        try (Applications applications = new Applications()) {
-            String admin = Applications.port(applications.start("admin", Admin.class));
-            ConfigurableApplicationContext shop =
-                    applications.start(
-                            "shop",
-                            ShopApplication.class,
-                            "gossip.discovery.metadata.tags.team=carts",
-                            "management.server.port=0",
-                            "management.server.base-path=/manage");
-            String management = shop.getEnvironment().getRequiredProperty("local.management.port");
-            assertThat(management).isNotEqualTo(Applications.port(shop));
+    void anApplicationIsListedWithItsManagementPortUntilItStops() throws Exception {
+        ConfigurableApplicationContext shop =
+                applications.start(
+                        "shop",
+                        ShopApplication.class,
+                        "gossip.discovery.metadata.tags.team=carts",
+                        "management.server.port=0",
+                        "management.server.base-path=/manage");
+        String management = shop.getEnvironment().getRequiredProperty("local.management.port");
+        assertThat(management).isNotEqualTo(Applications.port(shop));
 
-            await().atMost(LIMIT)
-                    .untilAsserted(
-                            () -> {
-                                List<Map<String, Object>> found =
-                                        JsonPath.read(
-                                                Http.get(admin, "/instances").body(),
-                                                "$[?(@.registration.name == 'shop')]");
-                                assertThat(found).hasSize(1);
-                                String url =
-                                        JsonPath.read(found.get(0), "$.registration.managementUrl");
-                                String status = JsonPath.read(found.get(0), "$.statusInfo.status");
-                                assertThat(url).contains(":" + management + "/manage");
-                                String health =
-                                        JsonPath.read(found.get(0), "$.registration.healthUrl");
-                                assertThat(health)
-                                        .endsWith(":" + management + "/manage/actuator/health");
-                                String team = JsonPath.read(found.get(0), "$.tags.team");
-                                assertThat(team).isEqualTo("carts");
-                                assertThat(status).isEqualTo("UP");
-                            });
+        awaitStatus("shop", "UP");
+        assertThat(read("shop", "registration.managementUrl").get(0))
+                .contains(":" + management + "/manage");
+        assertThat(read("shop", "registration.healthUrl").get(0))
+                .endsWith(":" + management + "/manage/actuator/health");
+        assertThat(read("shop", "tags.team")).containsExactly("carts");
+
+        shop.close();
+
+        awaitStatus("shop");
+    }
+
+    @Test
+    void aCrashedInstanceIsOfflineAlsoAfterAnotherApplicationTookItsGossipPort() throws Exception {
+        ConfigurableApplicationContext vets = applications.start("vets", ShopApplication.class);
+        int gossipPort = vets.getBean(GossipNode.class).discovery().self().address().port();
+        awaitStatus("vets", "UP");
+
+        Applications.kill(vets);
+
+        awaitNotification("vets OFFLINE");
+        awaitNobodyCalls("vets");
+
+        applications.start(
+                "visits", ShopApplication.class, "gossip.discovery.bind.port=" + gossipPort);
+        awaitStatus("visits", "UP");
+        assertThat(read("vets", "statusInfo.status")).containsExactly("OFFLINE");
+    }
+
+    @Test
+    void aSickInstanceIsDownUntilItRecovers() {
+        ConfigurableApplicationContext stock =
+                applications.start(
+                        "stock",
+                        ShopApplication.class,
+                        "management.endpoint.health.probes.enabled=true",
+                        "gossip.discovery.registration.health-group=liveness");
+        awaitStatus("stock", "UP");
+
+        AvailabilityChangeEvent.publish(stock, LivenessState.BROKEN);
+
+        awaitNobodyCalls("stock");
+        awaitNotification("stock DOWN");
+        awaitStatus("stock", "DOWN");
+
+        admin.getBean(Notifications.class).sent.clear();
+        AvailabilityChangeEvent.publish(stock, LivenessState.CORRECT);
+
+        awaitNotification("stock UP");
+    }
+
+    @Test
+    void anInstanceThatOnlyEurekaKnowsIsListed() {
+        awaitStatus("LEGACY", "UP");
+    }
+
+    private static String[] withEureka(String server, String property) {
+        return Stream.of(
+                        "eureka.client.enabled=true",
+                        // The server brings Jersey. Clients must not use it.
+                        "eureka.client.jersey.enabled=false",
+                        "eureka.client.service-url.defaultZone=http://127.0.0.1:"
+                                + server
+                                + "/eureka/",
+                        "eureka.client.registry-fetch-interval-seconds=1",
+                        "eureka.client.initial-instance-info-replication-interval-seconds=0",
+                        "eureka.client.should-unregister-on-shutdown=false",
+                        "eureka.instance.prefer-ip-address=true",
+                        "eureka.instance.ip-address=127.0.0.1",
+                        property)
+                .toArray(String[]::new);
+    }
+
+    /** Waits until Admin lists one instance of the service for each status, and no other. */
+    private void awaitStatus(String service, String... statuses) {
+        await().atMost(LIMIT)
+                .untilAsserted(
+                        () ->
+                                assertThat(read(service, "statusInfo.status"))
+                                        .containsExactly(statuses));
+    }
+
+    private void awaitNotification(String text) {
+        List<String> sent = admin.getBean(Notifications.class).sent;
+        await().atMost(LIMIT).untilAsserted(() -> assertThat(sent).contains(text));
+    }
+
+    private void awaitNobodyCalls(String service) {
+        await().atMost(LIMIT)
+                .until(
+                        () ->
+                                admin.getBean(DiscoveryClient.class).getInstances(service).isEmpty()
+                                        && admin.getBean(LoadBalancerClient.class).choose(service)
+                                                == null);
+    }
+
+    /** Returns a field of each instance of a service that Admin lists. */
+    private List<String> read(String service, String field)
+            throws IOException, InterruptedException {
+        return JsonPath.read(
+                Http.get(Applications.port(admin), "/instances").body(),
+                "$[?(@.registration.name == '" + service + "')]." + field);
+    }
+
+    /** Gets what Admin's notifiers for mail and chats get. */
+    static final class Notifications extends AbstractStatusChangeNotifier {
+        final List<String> sent = new CopyOnWriteArrayList<>();
+
+        Notifications(InstanceRepository repository) {
+            super(repository);
+        }
+
+        @Override
+        protected Mono<Void> doNotify(InstanceEvent event, Instance instance) {
+            String status = ((InstanceStatusChangedEvent) event).getStatusInfo().getStatus();
+            sent.add(instance.getRegistration().getName() + " " + status);
+            return Mono.empty();
         }
     }
 
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
     @EnableAdminServer
-    static class Admin {}
+    static class Admin {
+        @Bean
+        Notifications notifications(InstanceRepository repository) {
+            return new Notifications(repository);
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    @EnableEurekaServer
+    static class EurekaServer {}
 }

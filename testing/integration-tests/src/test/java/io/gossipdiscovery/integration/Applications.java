@@ -51,6 +51,11 @@ final class Applications implements AutoCloseable {
         all.add("spring.application.name=" + name);
         all.add("gossip.discovery.cluster=" + cluster);
         all.add("gossip.discovery.seeds=" + seed);
+        if (BootLine.IS_BOOT_3) {
+            // This gateway would also start in a reactive application, and fail.
+            boolean isServlet = type == WebApplicationType.SERVLET;
+            all.add("spring.cloud.gateway.server.webmvc.enabled=" + isServlet);
+        }
         all.addAll(List.of(properties));
         Map<String, String> arguments = new LinkedHashMap<>();
         all.forEach(pair -> arguments.put(pair.substring(0, pair.indexOf('=')), "--" + pair));

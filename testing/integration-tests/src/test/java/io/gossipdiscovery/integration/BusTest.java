@@ -78,12 +78,14 @@ class BusTest {
         post("/actuator/busenv/cart:**", "{\"name\": \"color\", \"value\": \"red\"}");
         post("/actuator/busenv/stock", "{\"name\": \"color\", \"value\": \"blue\"}");
 
+        // With Spring Boot 3, the sender also applies what it sends to others.
+        String atSender = BootLine.IS_BOOT_3 ? "blue" : "red";
         await().atMost(LIMIT)
                 .untilAsserted(
                         () ->
                                 assertThat(contexts)
                                         .extracting(it -> it.getEnvironment().getProperty("color"))
-                                        .containsExactly("red", "red", "blue"));
+                                        .containsExactly(atSender, "red", "blue"));
     }
 
     @Test

@@ -5,17 +5,17 @@ import static io.gossipdiscovery.integration.Http.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.gossipdiscovery.internal.common.Limits;
+import io.gossipdiscovery.internal.node.Network;
+import io.gossipdiscovery.internal.swim.runtime.ProbeResult;
+import io.gossipdiscovery.internal.swim.runtime.SwimListener;
+import io.gossipdiscovery.messaging.Messaging;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.Limits;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
-import io.gossipdiscovery.node.Messaging;
-import io.gossipdiscovery.node.Network;
 import io.gossipdiscovery.spring.node.GossipNode;
-import io.gossipdiscovery.swim.runtime.ProbeReport;
-import io.gossipdiscovery.swim.runtime.SwimListener;
-import io.gossipdiscovery.test.GossipTestCluster;
-import io.gossipdiscovery.test.MemoryNetwork;
+import io.gossipdiscovery.test.internal.MemoryCluster;
+import io.gossipdiscovery.test.internal.MemoryNetwork;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -174,13 +174,13 @@ class CacheTest {
                 "shop",
                 ShopWithCache.class,
                 "gossip.discovery.bind.port=" + address(node).port(),
-                "gossip.discovery.seeds=" + String.join(",", GossipTestCluster.seeds(3)),
+                "gossip.discovery.seeds=" + String.join(",", MemoryCluster.seeds(3)),
                 "gossip.discovery.shared-evictions=prices",
                 "spring.cache.type=" + (node == 0 ? "simple" : "caffeine"));
     }
 
     private static Address address(int node) {
-        return Address.parse(GossipTestCluster.seeds(3).get(node));
+        return Address.parse(MemoryCluster.seeds(3).get(node));
     }
 
     private static long alive(ConfigurableApplicationContext instance) {
@@ -233,7 +233,7 @@ class CacheTest {
         final ReentrantLock running = new ReentrantLock();
 
         @Override
-        public void probeEnded(ProbeReport report) {
+        public void probeEnded(ProbeResult report) {
             running.lock();
             running.unlock();
         }

@@ -4,7 +4,6 @@ import static io.gossipdiscovery.integration.Http.LIMIT;
 
 import feign.Capability;
 import feign.Client;
-import feign.DefaultClient;
 import feign.Request;
 import feign.Response;
 import feign.hc5.ApacheHttp5Client;
@@ -14,7 +13,6 @@ import io.gossipdiscovery.integration.CallerApplications.Servlet;
 
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.http.client.ClientHttpRequestFactoryBuilder;
-import org.springframework.boot.http.client.HttpClientSettings;
 import org.springframework.boot.http.client.HttpComponentsHttpClientBuilder;
 import org.springframework.boot.http.client.reactive.ClientHttpConnectorBuilder;
 import org.springframework.cloud.client.loadbalancer.LoadBalancedRetryFactory;
@@ -49,9 +47,6 @@ import java.util.stream.Stream;
  */
 final class Callers implements AutoCloseable {
     static final String SERVICE = "store";
-
-    private static final HttpClientSettings SETTINGS =
-            HttpClientSettings.ofSslBundle(Certificate.trusted()).withTimeouts(LIMIT, LIMIT);
 
     /** Changes the request in place, so that a second run on the same request would show. */
     private static final ClientHttpRequestInterceptor INTERCEPTOR =
@@ -106,10 +101,11 @@ final class Callers implements AutoCloseable {
                         all.toArray(String[]::new));
         addBlockingClients();
         addWebClients();
-        addFeign("default", defaultFeignClient());
+        addFeign("default", ClientSettings.defaultFeignClient());
         addFeign(
                 "Apache",
-                new ApacheHttp5Client(new HttpComponentsHttpClientBuilder().build(SETTINGS)));
+                new ApacheHttp5Client(
+                        new HttpComponentsHttpClientBuilder().build(ClientSettings.APACHE)));
         addGateway("WebFlux gateway", reactive, "", () -> {});
         addGateway("WebFlux gateway that modifies the body", reactive, "/modify", () -> {});
     }
@@ -132,13 +128,14 @@ final class Callers implements AutoCloseable {
                         .withHttpClientCustomizer(CallerApplications::withHostsFile));
         libraries.forEach(
                 (name, builder) -> {
-                    ClientHttpRequestFactory library = builder.build(SETTINGS);
+                    ClientHttpRequestFactory library = builder.build(ClientSettings.BLOCKING);
                     RestClient.Builder client =
                             servlet.getBean("balanced", RestClient.Builder.class);
                     addRestClient("RestClient on " + name, client.clone().requestFactory(library));
                     addMvcGateway("on " + name, "", library);
                 });
-        ClientHttpRequestFactory jdk = ClientHttpRequestFactoryBuilder.jdk().build(SETTINGS);
+        ClientHttpRequestFactory jdk =
+                ClientHttpRequestFactoryBuilder.jdk().build(ClientSettings.BLOCKING);
         addRestClient("RestTemplate", restTemplate(jdk));
         addMvcGateway("that modifies the body", "/modify", jdk);
         addMvcGateway(
@@ -162,14 +159,16 @@ final class Callers implements AutoCloseable {
     }
 
     private void addWebClients() {
-        addWebClient("JDK", ClientHttpConnectorBuilder.jdk().build(SETTINGS));
-        addWebClient("Apache", ClientHttpConnectorBuilder.httpComponents().build(SETTINGS));
-        addWebClient("Jetty", ClientHttpConnectorBuilder.jetty().build(SETTINGS));
+        addWebClient("JDK", ClientHttpConnectorBuilder.jdk().build(ClientSettings.REACTIVE));
+        addWebClient(
+                "Apache",
+                ClientHttpConnectorBuilder.httpComponents().build(ClientSettings.REACTIVE));
+        addWebClient("Jetty", ClientHttpConnectorBuilder.jetty().build(ClientSettings.REACTIVE));
         addWebClient(
                 "Reactor",
                 ClientHttpConnectorBuilder.reactor()
                         .withHttpClientCustomizer(CallerApplications::withHostsFile)
-                        .build(SETTINGS));
+                        .build(ClientSettings.REACTIVE));
     }
 
     private void addWebClient(String name, ClientHttpConnector library) {
@@ -186,10 +185,6 @@ final class Callers implements AutoCloseable {
                             .block(LIMIT);
                 };
         byName.put("WebClient on " + name, new Caller(servlet, send));
-    }
-
-    private static Client defaultFeignClient() {
-        return new DefaultClient(Certificate.trusted().createSslContext().getSocketFactory(), null);
     }
 
     /** Combines the parts as Spring Cloud OpenFeign does, which allows only one library. */

@@ -64,7 +64,8 @@ class DevtoolsTest {
         CatalogEntry previous = awaitInstanceAfter(null);
         DocumentContext state = state(previous);
         assertThat(state.<Boolean>read("$.sharesLoader")).isFalse();
-        assertThat(state.<String>read("$.drain")).isEqualTo("300ms");
+        // The Devtools of Spring Boot 3 take no default values from libraries.
+        assertThat(state.<String>read("$.drain")).isEqualTo(BootLine.IS_BOOT_3 ? "" : "300ms");
 
         for (int restart = 1; restart <= RESTARTS; restart++) {
             Http.get(port(previous), "/restart");
@@ -97,7 +98,7 @@ class DevtoolsTest {
         return await().atMost(LIMIT)
                 .until(
                         () ->
-                                watcher.catalog().routable("shop").stream()
+                                watcher.discovery().route("shop").entries().stream()
                                         .filter(shop -> !shop.node().equals(previous))
                                         .toList(),
                         shops -> !shops.isEmpty())

@@ -12,8 +12,8 @@ import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.integration.Backend.Arrival;
 import io.gossipdiscovery.integration.Callers.Caller;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
-import io.gossipdiscovery.spring.loadbalancer.OutlierEjection;
+import io.gossipdiscovery.routing.CallHistory;
+import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.AfterAll;
@@ -152,7 +152,7 @@ class SecondAttemptTest {
             }
 
             assertThat(setup.healthy.arrivals).hasSize(4);
-            until(() -> ejection(caller).isEjected(setup.faulty));
+            until(() -> isEjected(caller, setup.faulty));
         }
     }
 
@@ -167,8 +167,8 @@ class SecondAttemptTest {
             caller.succeeds("http", method, "");
 
             assertThat(setup.first.arrivals).isNotEmpty();
-            until(() -> ejection(caller).isEjected(setup.faulty) || callable(caller) == 2);
-            assertThat(ejection(caller).isEjected(setup.faulty)).as(method).isFalse();
+            until(() -> isEjected(caller, setup.faulty) || callable(caller) == 2);
+            assertThat(isEjected(caller, setup.faulty)).as(method).isFalse();
         }
     }
 
@@ -340,8 +340,8 @@ class SecondAttemptTest {
                 () -> {
                     // An earlier case may have ejected them.
                     Stream.of(instances)
-                            .map(GossipServiceInstance::new)
-                            .forEach(ejection(caller)::readmit);
+                            .map(CallHistory.Target::of)
+                            .forEach(it -> history(caller).succeeded(it, System.nanoTime()));
                     return node.catalog().all(SERVICE).stream()
                                     .map(CatalogEntry::instance)
                                     .toList()
@@ -359,8 +359,15 @@ class SecondAttemptTest {
                 .size();
     }
 
-    private static OutlierEjection ejection(Caller caller) {
-        return caller.application().getBean(OutlierEjection.class);
+    private static boolean isEjected(Caller caller, Instance instance) {
+        return caller.application().getBean(GossipNode.class).catalog().all(SERVICE).stream()
+                .filter(entry -> entry.instance().equals(instance))
+                .flatMap(entry -> history(caller).failures(entry, System.nanoTime()).stream())
+                .anyMatch(failures -> !failures.ejectedFor().isZero());
+    }
+
+    private static CallHistory history(Caller caller) {
+        return caller.application().getBean(ApplicationRouting.class).history();
     }
 
     private static Instance instance(int id, Backend backend) {

@@ -4,9 +4,9 @@ import static java.util.concurrent.CompletableFuture.runAsync;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.network.Event.Kind;
-import io.gossipdiscovery.swim.runtime.SwimListener;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -43,7 +43,7 @@ final class Agent {
 
     private final String[] seeds;
     private final LinkedBlockingQueue<String> output = new LinkedBlockingQueue<>();
-    private final ConcurrentMap<Integer, RunningNode> nodes = new ConcurrentHashMap<>();
+    private final ConcurrentMap<Integer, Started> nodes = new ConcurrentHashMap<>();
     private final ConcurrentMap<Integer, CompletableFuture<Void>> leaving =
             new ConcurrentHashMap<>();
 
@@ -51,7 +51,7 @@ final class Agent {
         this.seeds = seeds;
     }
 
-    private record RunningNode(GossipDiscovery discovery, EventReporter reporter) {
+    private record Started(GossipDiscovery discovery, EventReporter reporter) {
         void report(Kind kind) {
             reporter.report(kind, discovery.self().generation(), 0);
         }
@@ -86,7 +86,7 @@ final class Agent {
 
     private void warm(int node) {
         GossipConfig config = config(node).cluster("warm");
-        try (GossipDiscovery discovery = GossipDiscovery.start(config, new SwimListener() {})) {
+        try (GossipDiscovery discovery = GossipDiscovery.start(config)) {
             discovery.register(instance(node, "warm"));
         }
         reporter(node).report(Kind.WARM, 0, 0);
@@ -108,8 +108,8 @@ final class Agent {
         }
         EventReporter reporter = reporter(node);
         reporter.report(Kind.STARTING, 0, 0);
-        GossipDiscovery discovery = GossipDiscovery.start(config(node), reporter);
-        RunningNode running = new RunningNode(discovery, reporter);
+        GossipDiscovery discovery = RunningNode.start(config(node), reporter);
+        Started running = new Started(discovery, reporter);
         nodes.put(node, running);
         discovery.register(instance(node, "first"));
         running.report(Kind.STARTED);
@@ -134,12 +134,12 @@ final class Agent {
         nodes.remove(node);
     }
 
-    private RunningNode running(int node) {
+    private Started running(int node) {
         return Objects.requireNonNull(nodes.get(node), () -> "Node " + node + " does not run");
     }
 
     private void printCounters(int node) {
-        Map<String, Long> counters = running(node).discovery().counters();
+        Map<String, Long> counters = running(node).discovery().diagnostics().counters();
         EventReporter reporter = running(node).reporter();
         reporter.report(Kind.FAILURES, 0, counters.getOrDefault("failures", 0L));
         reporter.report(Kind.FOREIGN_PACKETS, 0, counters.getOrDefault("rejected.foreign", 0L));

@@ -1,9 +1,9 @@
 package io.gossipdiscovery.network;
 
+import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.network.Event.Kind;
-import io.gossipdiscovery.swim.runtime.SwimListener;
 
 import org.jspecify.annotations.Nullable;
 

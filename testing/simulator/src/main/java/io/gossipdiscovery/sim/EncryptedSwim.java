@@ -1,15 +1,15 @@
 package io.gossipdiscovery.sim;
 
 import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.encryption.KeyRing;
-import io.gossipdiscovery.encryption.PacketCipher;
+import io.gossipdiscovery.internal.encryption.KeyRing;
+import io.gossipdiscovery.internal.encryption.PacketCipher;
+import io.gossipdiscovery.internal.swim.message.InvalidPacketException;
+import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.swim.message.WireFormat;
+import io.gossipdiscovery.internal.swim.runtime.Outbox;
+import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeId;
-import io.gossipdiscovery.swim.message.InvalidPacketException;
-import io.gossipdiscovery.swim.message.TransportKind;
-import io.gossipdiscovery.swim.message.WireFormat;
-import io.gossipdiscovery.swim.runtime.Outbox;
-import io.gossipdiscovery.swim.runtime.SwimListener;
 
 import java.nio.ByteBuffer;
 import java.time.Instant;

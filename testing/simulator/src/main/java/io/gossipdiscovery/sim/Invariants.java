@@ -1,6 +1,9 @@
 package io.gossipdiscovery.sim;
 
-import io.gossipdiscovery.encryption.PacketCipher;
+import io.gossipdiscovery.internal.encryption.PacketCipher;
+import io.gossipdiscovery.internal.swim.message.Rumor;
+import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.swim.message.WireFormat;
 import io.gossipdiscovery.model.FailureEvidence;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
@@ -11,9 +14,6 @@ import io.gossipdiscovery.sim.history.Generation;
 import io.gossipdiscovery.sim.history.Views;
 import io.gossipdiscovery.sim.runtime.SimAddresses;
 import io.gossipdiscovery.sim.runtime.SimFailure;
-import io.gossipdiscovery.swim.message.Rumor;
-import io.gossipdiscovery.swim.message.TransportKind;
-import io.gossipdiscovery.swim.message.WireFormat;
 
 import org.jspecify.annotations.Nullable;
 
@@ -190,7 +190,7 @@ final class Invariants {
                 && truth.refutedIncarnation() <= before.incarnation()) {
             throw violation(node, "lets a member return that left: %s", after);
         }
-        long rememberedNanos = node.config().sync().forgetAfterNanos();
+        long rememberedNanos = node.config().sync().forgetAfter().toNanos();
         if (before == null
                 && after.status().isLive()
                 && truth.hasEnded()

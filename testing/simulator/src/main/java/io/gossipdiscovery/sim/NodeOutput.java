@@ -1,21 +1,23 @@
 package io.gossipdiscovery.sim;
 
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.internal.catalog.MemberCatalog;
+import io.gossipdiscovery.internal.swim.message.Message;
+import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.Rumor;
+import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.swim.runtime.Outbox;
+import io.gossipdiscovery.internal.swim.runtime.ProbeResult;
+import io.gossipdiscovery.internal.swim.runtime.SwimListener;
+import io.gossipdiscovery.messaging.EventsLost;
+import io.gossipdiscovery.messaging.UserEvent;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.Visibility;
-import io.gossipdiscovery.model.messaging.EventsLost;
-import io.gossipdiscovery.model.messaging.UserEvent;
 import io.gossipdiscovery.sim.history.ProcessEvents;
 import io.gossipdiscovery.sim.history.ProcessQuestions;
-import io.gossipdiscovery.swim.message.Message;
-import io.gossipdiscovery.swim.message.Rejection;
-import io.gossipdiscovery.swim.message.Rumor;
-import io.gossipdiscovery.swim.message.TransportKind;
-import io.gossipdiscovery.swim.runtime.Outbox;
-import io.gossipdiscovery.swim.runtime.ProbeReport;
-import io.gossipdiscovery.swim.runtime.SwimListener;
 
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +35,8 @@ final class NodeOutput implements Outbox, SwimListener {
     private final ProcessQuestions questions = new ProcessQuestions();
     private final Set<Reason> reasons = new HashSet<>();
     private final Set<NodeId> failedProbes = new HashSet<>();
+    private MemberCatalog catalog = MemberCatalog.EMPTY;
+    private List<Member> listed = List.of();
     private long rejections;
     private boolean isRejoining;
     private boolean hasLeft;
@@ -54,6 +58,14 @@ final class NodeOutput implements Outbox, SwimListener {
 
     ProcessQuestions questions() {
         return questions;
+    }
+
+    /** Returns the catalog, which follows the members as that of a real node does. */
+    Catalog catalog() {
+        List<Member> latest = node.members();
+        catalog = catalog.next(listed, latest);
+        listed = latest;
+        return catalog;
     }
 
     long rejections() {
@@ -111,7 +123,7 @@ final class NodeOutput implements Outbox, SwimListener {
     }
 
     @Override
-    public void probeEnded(ProbeReport report) {
+    public void probeEnded(ProbeResult report) {
         if (!report.isAnswered()) {
             failedProbes.add(report.target());
             note("probe failed", report.target());
@@ -157,7 +169,7 @@ final class NodeOutput implements Outbox, SwimListener {
     }
 
     @Override
-    public void visibilityReached(long waitId, Visibility visibility) {
+    public void visibilityWaitEnded(long waitId, Visibility visibility) {
         note("visible", visibility);
         waits.ended(waitId, visibility);
     }

@@ -1,14 +1,14 @@
 package io.gossipdiscovery.sim;
 
 import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.swim.message.Message;
+import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.swim.runtime.Outbox;
+import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
-import io.gossipdiscovery.swim.message.Message;
-import io.gossipdiscovery.swim.message.TransportKind;
-import io.gossipdiscovery.swim.runtime.Outbox;
-import io.gossipdiscovery.swim.runtime.SwimListener;
 
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -60,7 +60,7 @@ public interface Protocol {
 
     /**
      * Waits until a fraction of the others has this node's metadata. Ends with {@link
-     * SwimListener#visibilityReached}. A protocol may ignore this.
+     * SwimListener#visibilityWaitEnded}. A protocol may ignore this.
      */
     default void awaitVisible(long nowNanos, long waitId, double fraction, long timeoutNanos) {}
 

@@ -1,9 +1,9 @@
 package io.gossipdiscovery.sim;
 
+import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.sim.network.SimNetwork;
 import io.gossipdiscovery.sim.runtime.SimFailure;
-import io.gossipdiscovery.swim.message.Message;
 
 import org.jspecify.annotations.Nullable;
 

@@ -141,7 +141,7 @@ public final class SimNode implements Host {
 
     /** The catalog that an application on this node would see. */
     public Catalog catalog() {
-        return Catalog.EMPTY.next(members());
+        return output.catalog();
     }
 
     /** Returns the result of a wait of the present process, or nothing while it lasts. */

@@ -1,16 +1,17 @@
 package io.gossipdiscovery.sim;
 
 import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.swim.Swim;
+import io.gossipdiscovery.internal.swim.message.Message;
+import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.swim.message.WireVersions;
+import io.gossipdiscovery.internal.swim.runtime.Outbox;
+import io.gossipdiscovery.internal.swim.runtime.SwimListener;
+import io.gossipdiscovery.internal.swim.runtime.TcpOutcome;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
-import io.gossipdiscovery.swim.Swim;
-import io.gossipdiscovery.swim.message.Message;
-import io.gossipdiscovery.swim.message.TransportKind;
-import io.gossipdiscovery.swim.runtime.Outbox;
-import io.gossipdiscovery.swim.runtime.SwimListener;
-import io.gossipdiscovery.swim.runtime.TcpEvent;
 
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -29,7 +30,18 @@ public class SwimProtocol implements Protocol {
             RandomGenerator random,
             Outbox outbox,
             SwimListener... listeners) {
-        swim = new Swim(self, config, random, outbox, List.of(listeners)::forEach);
+        this(self, config, WireVersions.CURRENT, random, outbox, listeners);
+    }
+
+    /** Creates a node of an invented release, which speaks these wire versions. */
+    public SwimProtocol(
+            NodeId self,
+            GossipConfig config,
+            WireVersions versions,
+            RandomGenerator random,
+            Outbox outbox,
+            SwimListener... listeners) {
+        swim = new Swim(self, config, versions, random, outbox, List.of(listeners)::forEach);
     }
 
     @Override
@@ -59,17 +71,17 @@ public class SwimProtocol implements Protocol {
 
     @Override
     public void tcpAccepted(long nowNanos, Address to) {
-        swim.tcpChanged(nowNanos, to, TcpEvent.ACCEPTED);
+        swim.tcpChanged(nowNanos, to, TcpOutcome.ACCEPTED);
     }
 
     @Override
     public void tcpRefused(long nowNanos, Address to) {
-        swim.tcpChanged(nowNanos, to, TcpEvent.REFUSED);
+        swim.tcpChanged(nowNanos, to, TcpOutcome.REFUSED);
     }
 
     @Override
     public void lifelineBroken(long nowNanos, Address to) {
-        swim.tcpChanged(nowNanos, to, TcpEvent.LIFELINE_BROKEN);
+        swim.tcpChanged(nowNanos, to, TcpOutcome.LIFELINE_BROKEN);
     }
 
     @Override

@@ -6,6 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.config.ProbeConfig;
+import io.gossipdiscovery.internal.swim.message.Message;
+import io.gossipdiscovery.internal.swim.message.MetadataCodec;
+import io.gossipdiscovery.internal.swim.message.PacketWriter;
+import io.gossipdiscovery.internal.swim.message.Rumor;
+import io.gossipdiscovery.internal.swim.message.RumorCodec;
+import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.swim.message.WireFormat;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
@@ -15,13 +22,6 @@ import io.gossipdiscovery.scenarios.Scenario;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.network.LinkQuality;
 import io.gossipdiscovery.sim.runtime.SimAddresses;
-import io.gossipdiscovery.swim.message.Message;
-import io.gossipdiscovery.swim.message.MetadataCodec;
-import io.gossipdiscovery.swim.message.PacketWriter;
-import io.gossipdiscovery.swim.message.Rumor;
-import io.gossipdiscovery.swim.message.RumorCodec;
-import io.gossipdiscovery.swim.message.TransportKind;
-import io.gossipdiscovery.swim.message.WireFormat;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -100,13 +100,10 @@ final class ConversationCommands {
         ProbeConfig lan = GossipConfig.lan().probe();
         Duration period = duration(options.getOrDefault("interval", "1s"));
         ProbeConfig probe =
-                new ProbeConfig(
-                        period,
-                        lan.timeout(),
-                        lan.attempts(),
-                        lan.helpers(),
-                        lan.healthCeiling(),
-                        Integer.parseInt(options.getOrDefault("lifelines", "0")));
+                GossipConfig.lan()
+                        .probe()
+                        .withInterval(period)
+                        .withLifelines(Integer.parseInt(options.getOrDefault("lifelines", "0")));
         Duration delay = Duration.ofMillis(1);
         transcript = new Transcript(nodes);
         cluster =

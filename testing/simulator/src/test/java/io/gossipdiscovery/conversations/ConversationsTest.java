@@ -30,7 +30,7 @@ class ConversationsTest {
             return;
         }
         assertThat(actual)
-                .as("%s; -Dconversations.rewrite=true updates it", file.getFileName())
+                .as("%s; ./dev conversations updates it", file.getFileName())
                 .containsExactlyElementsOf(expected);
     }
 

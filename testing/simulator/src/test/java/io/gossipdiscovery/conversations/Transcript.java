@@ -1,5 +1,12 @@
 package io.gossipdiscovery.conversations;
 
+import io.gossipdiscovery.internal.swim.message.InvalidPacketException;
+import io.gossipdiscovery.internal.swim.message.Message;
+import io.gossipdiscovery.internal.swim.message.Packet;
+import io.gossipdiscovery.internal.swim.message.PacketReader;
+import io.gossipdiscovery.internal.swim.message.Rumor;
+import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.swim.message.WireFormat;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
@@ -9,13 +16,6 @@ import io.gossipdiscovery.sim.history.Views;
 import io.gossipdiscovery.sim.runtime.SimAddresses;
 import io.gossipdiscovery.sim.trace.Trace;
 import io.gossipdiscovery.sim.trace.TraceListener;
-import io.gossipdiscovery.swim.message.InvalidPacketException;
-import io.gossipdiscovery.swim.message.Message;
-import io.gossipdiscovery.swim.message.Packet;
-import io.gossipdiscovery.swim.message.PacketReader;
-import io.gossipdiscovery.swim.message.Rumor;
-import io.gossipdiscovery.swim.message.TransportKind;
-import io.gossipdiscovery.swim.message.WireFormat;
 
 import org.jspecify.annotations.Nullable;
 

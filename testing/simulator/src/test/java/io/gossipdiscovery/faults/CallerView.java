@@ -1,8 +1,8 @@
 package io.gossipdiscovery.faults;
 
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.routing.Router;
 import io.gossipdiscovery.sim.SimCluster;
 
 import java.time.Duration;
@@ -61,8 +61,7 @@ final class CallerView {
         Address address = cluster.node(member).address();
         Catalog catalog = cluster.node(node).catalog();
         return catalog.services().stream()
-                .flatMap(service -> catalog.all(service).stream())
-                .filter(listing -> listing.node().address().equals(address))
-                .anyMatch(CatalogEntry::isTrusted);
+                .flatMap(service -> Router.create().route(catalog, service, 0).entries().stream())
+                .anyMatch(entry -> entry.node().address().equals(address));
     }
 }

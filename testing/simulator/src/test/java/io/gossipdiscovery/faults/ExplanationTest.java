@@ -3,11 +3,13 @@ package io.gossipdiscovery.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.history.History;
-import io.gossipdiscovery.model.ClusterEvent;
-import io.gossipdiscovery.model.ClusterEvent.Kind;
-import io.gossipdiscovery.model.Explanation;
-import io.gossipdiscovery.model.Explanation.Step;
+import io.gossipdiscovery.diagnostics.Explanation;
+import io.gossipdiscovery.diagnostics.Explanation.Step;
+import io.gossipdiscovery.diagnostics.HistoryEntry;
+import io.gossipdiscovery.diagnostics.HistoryEntry.Kind;
+import io.gossipdiscovery.internal.history.History;
+import io.gossipdiscovery.internal.swim.runtime.Outbox;
+import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.FailureEvidence;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
@@ -17,8 +19,6 @@ import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.SwimProtocol;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
 import io.gossipdiscovery.sim.runtime.SimAddresses;
-import io.gossipdiscovery.swim.runtime.Outbox;
-import io.gossipdiscovery.swim.runtime.SwimListener;
 
 import org.jspecify.annotations.Nullable;
 
@@ -65,7 +65,7 @@ class ExplanationTest {
         assertDied(FailureEvidence.NO_REPLY);
         cluster.network().heal();
         runUntil(cluster, MemberStatus.ALIVE);
-        assertThat(events()).last().returns(Kind.RETURNED, ClusterEvent::kind);
+        assertThat(events()).last().returns(Kind.RETURNED, HistoryEntry::kind);
     }
 
     @RandomSeeds(3)
@@ -80,8 +80,8 @@ class ExplanationTest {
         runUntil(cluster, MemberStatus.ALIVE);
         assertThat(events())
                 .singleElement()
-                .returns(Kind.RECOVERED, ClusterEvent::kind)
-                .returns(FailureEvidence.FROZEN, ClusterEvent::evidence);
+                .returns(Kind.RECOVERED, HistoryEntry::kind)
+                .returns(FailureEvidence.FROZEN, HistoryEntry::evidence);
     }
 
     @RandomSeeds(3)
@@ -90,7 +90,7 @@ class ExplanationTest {
         NodeId before = cluster.node(MEMBER).id();
         cluster.restart(MEMBER);
         cluster.runUntil(cluster::converged, MOMENT);
-        assertThat(events()).singleElement().returns(Kind.RESTARTED, ClusterEvent::kind);
+        assertThat(events()).singleElement().returns(Kind.RESTARTED, HistoryEntry::kind);
         assertThat(explain().steps())
                 .last()
                 .returns(Explanation.Kind.RESTARTED, Step::kind)
@@ -103,7 +103,7 @@ class ExplanationTest {
         SimCluster cluster = start(seed);
         cluster.leave(MEMBER);
         runUntil(cluster, MemberStatus.LEFT);
-        assertThat(events()).singleElement().returns(Kind.LEFT, ClusterEvent::kind);
+        assertThat(events()).singleElement().returns(Kind.LEFT, HistoryEntry::kind);
         assertThat(explain().steps()).singleElement().returns(Explanation.Kind.LEFT, Step::kind);
     }
 
@@ -114,11 +114,11 @@ class ExplanationTest {
         cluster.runFor(Duration.ofMinutes(1));
         assertThat(witness.history().activity().isolatedSince())
                 .isBetween(fault, fault.plus(MOMENT));
-        assertThat(events()).singleElement().returns(Kind.ISOLATED, ClusterEvent::kind);
+        assertThat(events()).singleElement().returns(Kind.ISOLATED, HistoryEntry::kind);
         cluster.network().heal();
         cluster.runUntil(
                 () -> witness.history().activity().isolatedSince() == null, Duration.ofSeconds(20));
-        assertThat(events()).extracting(ClusterEvent::kind).contains(Kind.RECONNECTED);
+        assertThat(events()).extracting(HistoryEntry::kind).contains(Kind.RECONNECTED);
     }
 
     @RandomSeeds(3)
@@ -128,7 +128,7 @@ class ExplanationTest {
         runUntil(cluster, MemberStatus.DEAD);
         cluster.runFor(Duration.ofMinutes(1));
         assertThat(explain().confirmations()).isEqualTo(cluster.size() - 2);
-        assertThat(events()).extracting(ClusterEvent::kind).containsExactly(Kind.DIED);
+        assertThat(events()).extracting(HistoryEntry::kind).containsExactly(Kind.DIED);
     }
 
     private SimCluster start(long seed) {
@@ -156,8 +156,8 @@ class ExplanationTest {
         assertThat(explain().steps()).last().returns(Explanation.Kind.DECLARED_DEAD, Step::kind);
         assertThat(events())
                 .singleElement()
-                .returns(Kind.DIED, ClusterEvent::kind)
-                .returns(evidence, ClusterEvent::evidence)
+                .returns(Kind.DIED, HistoryEntry::kind)
+                .returns(evidence, HistoryEntry::evidence)
                 .returns(NAME, event -> event.member() == null ? "" : event.member().name());
     }
 
@@ -166,8 +166,8 @@ class ExplanationTest {
     }
 
     /** Returns what happened since the fault. Members may be suspect for a moment. */
-    private List<ClusterEvent> events() {
-        return witness.history().events().stream()
+    private List<HistoryEntry> events() {
+        return witness.history().entries().stream()
                 .filter(event -> event.at().isAfter(fault) && event.kind() != Kind.SUSPECTED)
                 .toList();
     }

@@ -2,7 +2,6 @@ package io.gossipdiscovery.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.scenarios.Scenario;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.network.LinkQuality;
@@ -62,7 +61,11 @@ class FlappingTest {
         for (int i = 0; i < cluster.size(); i++) {
             avoided +=
                     cluster.node(i).members().stream()
-                            .filter(member -> member.callerStatus() != MemberStatus.ALIVE)
+                            .filter(
+                                    member ->
+                                            !member.status().isLive()
+                                                    || member.isUnresponsive()
+                                                    || member.isFlapping())
                             .count();
         }
         return avoided;

@@ -3,12 +3,12 @@ package io.gossipdiscovery.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.scenarios.Scenario;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.network.LinkQuality;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
-import io.gossipdiscovery.swim.message.TransportKind;
 
 import java.time.Duration;
 

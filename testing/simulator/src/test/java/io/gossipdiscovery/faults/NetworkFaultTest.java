@@ -5,13 +5,12 @@ import static io.gossipdiscovery.scenarios.Scenario.range;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.config.SuspicionConfig;
+import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.scenarios.Scenario;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.network.LinkQuality;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
-import io.gossipdiscovery.swim.message.TransportKind;
 
 import java.time.Duration;
 import java.util.List;
@@ -170,13 +169,10 @@ class NetworkFaultTest {
         GossipConfig config =
                 GossipConfig.local()
                         .suspicion(
-                                new SuspicionConfig(
-                                        Duration.ofMillis(500),
-                                        2,
-                                        3,
-                                        Duration.ofSeconds(30),
-                                        Duration.ofMinutes(5),
-                                        0));
+                                it ->
+                                        it.withMinimum(Duration.ofMillis(500))
+                                                .withMaximumFactor(2)
+                                                .withFlapLimit(0));
         SimCluster cluster =
                 SimCluster.of(4).seed(seed).scenario("small cluster").config(config).build();
         cluster.startAll();

@@ -1,10 +1,10 @@
 package io.gossipdiscovery.faults;
 
+import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.scenarios.Scenario;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.SimNode;
 import io.gossipdiscovery.sim.network.LinkQuality;
-import io.gossipdiscovery.swim.message.TransportKind;
 
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.faults;
 
 import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.config.SuspicionConfig;
 import io.gossipdiscovery.config.SyncConfig;
 import io.gossipdiscovery.scenarios.Scenario;
 import io.gossipdiscovery.sim.SimCluster;
@@ -85,13 +84,17 @@ class ResurrectionTest {
         GossipConfig lan = GossipConfig.lan();
         SyncConfig sync = lan.sync();
         Duration timeout = Duration.ofSeconds(3);
-        return lan.suspicion(new SuspicionConfig(Duration.ofSeconds(1), 3, 3, timeout, timeout, 3))
+        return lan.suspicion(
+                        it ->
+                                it.withMinimum(Duration.ofSeconds(1))
+                                        .withFrozenTimeout(timeout)
+                                        .withIsolationTimeout(timeout))
                 .sync(
-                        new SyncConfig(
-                                sync.quiet(),
-                                sync.interval(),
-                                sync.joinInterval(),
-                                sync.rejoinInterval(),
-                                FORGET_AFTER));
+                        it ->
+                                it.withQuiet(sync.quiet())
+                                        .withInterval(sync.interval())
+                                        .withJoinInterval(sync.joinInterval())
+                                        .withRejoinInterval(sync.rejoinInterval())
+                                        .withForgetAfter(FORGET_AFTER));
     }
 }

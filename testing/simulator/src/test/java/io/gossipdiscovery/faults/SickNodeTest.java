@@ -3,7 +3,6 @@ package io.gossipdiscovery.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.model.Member;
-import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.scenarios.Scenario;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.network.LinkQuality;
@@ -82,6 +81,9 @@ class SickNodeTest {
     }
 
     private static boolean isCalled(@Nullable Member member) {
-        return member != null && member.callerStatus() == MemberStatus.ALIVE;
+        return member != null
+                && member.status().isLive()
+                && !member.isUnresponsive()
+                && !member.isFlapping();
     }
 }

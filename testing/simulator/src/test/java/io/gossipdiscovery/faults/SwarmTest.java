@@ -5,6 +5,8 @@ import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.SimSetup;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
 
+import org.junit.jupiter.api.Tag;
+
 import java.time.Duration;
 import java.util.SplittableRandom;
 
@@ -12,6 +14,7 @@ import java.util.SplittableRandom;
  * Runs many small clusters with random faults. Each run uses other kinds of faults. Every other one
  * encrypts its packets.
  */
+@Tag("slow")
 class SwarmTest {
     /** {@code -Dsim.swarm=10000} runs more of them. */
     @RandomSeeds(value = 500, fresh = 20, countProperty = "sim.swarm")

@@ -3,8 +3,9 @@ package io.gossipdiscovery.orders;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gossipdiscovery.swim.message.Rumor;
+import io.gossipdiscovery.internal.swim.message.Rumor;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * <p>{@code -Dorders.depth=8} sets the number of choices, {@code -Dorders.lost=2} the number of
  * packets that may be lost.
  */
+@Tag("slow")
 class EveryOrderTest {
     private static final int DEPTH = Integer.getInteger("orders.depth", 6);
     private static final int MAX_LOST = Integer.getInteger("orders.lost", 1);

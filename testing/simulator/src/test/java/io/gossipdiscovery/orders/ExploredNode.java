@@ -1,6 +1,13 @@
 package io.gossipdiscovery.orders;
 
 import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.swim.Swim;
+import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.swim.message.WireFormat;
+import io.gossipdiscovery.internal.swim.message.WireVersions;
+import io.gossipdiscovery.internal.swim.runtime.Outbox;
+import io.gossipdiscovery.internal.swim.runtime.SwimListener;
+import io.gossipdiscovery.internal.swim.runtime.TcpOutcome;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
@@ -8,12 +15,6 @@ import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.sim.history.Views;
-import io.gossipdiscovery.swim.Swim;
-import io.gossipdiscovery.swim.message.TransportKind;
-import io.gossipdiscovery.swim.message.WireFormat;
-import io.gossipdiscovery.swim.runtime.Outbox;
-import io.gossipdiscovery.swim.runtime.SwimListener;
-import io.gossipdiscovery.swim.runtime.TcpEvent;
 
 import org.jspecify.annotations.Nullable;
 
@@ -85,7 +86,14 @@ final class ExploredNode implements Outbox, SwimListener {
         addInput(generation);
         NodeId id = new NodeId(address(index), generation);
         RandomGenerator random = new SplittableRandom(31 * generation + index);
-        swim = new Swim(id, config, random, this, event -> event.accept(this));
+        swim =
+                new Swim(
+                        id,
+                        config,
+                        WireVersions.CURRENT,
+                        random,
+                        this,
+                        event -> event.accept(this));
         swim.start(nodes.now());
         swim.setSeeds(nodes.now(), List.of(address(0)));
         swim.setInstances(nodes.now(), instances);
@@ -125,7 +133,7 @@ final class ExploredNode implements Outbox, SwimListener {
     void tcpAccepted(int by) {
         if (swim != null) {
             addInput(-20 - by ^ nodes.now());
-            swim.tcpChanged(nodes.now(), address(by), TcpEvent.ACCEPTED);
+            swim.tcpChanged(nodes.now(), address(by), TcpOutcome.ACCEPTED);
         }
     }
 

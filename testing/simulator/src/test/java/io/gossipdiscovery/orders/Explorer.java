@@ -1,7 +1,7 @@
 package io.gossipdiscovery.orders;
 
-import io.gossipdiscovery.swim.message.TransportKind;
-import io.gossipdiscovery.swim.message.WireFormat;
+import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.swim.message.WireFormat;
 
 import org.jspecify.annotations.Nullable;
 

@@ -3,16 +3,16 @@ package io.gossipdiscovery.orders;
 import static io.gossipdiscovery.model.FailureEvidence.NO_REPLY;
 
 import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.swim.message.Message;
+import io.gossipdiscovery.internal.swim.message.PacketWriter;
+import io.gossipdiscovery.internal.swim.message.Rumor;
+import io.gossipdiscovery.internal.swim.message.RumorCodec;
+import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.swim.message.WireFormat;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
-import io.gossipdiscovery.swim.message.Message;
-import io.gossipdiscovery.swim.message.PacketWriter;
-import io.gossipdiscovery.swim.message.Rumor;
-import io.gossipdiscovery.swim.message.RumorCodec;
-import io.gossipdiscovery.swim.message.TransportKind;
-import io.gossipdiscovery.swim.message.WireFormat;
 
 import org.jspecify.annotations.Nullable;
 

@@ -8,10 +8,13 @@ import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.SimSetup;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
 
+import org.junit.jupiter.api.Tag;
+
 import java.time.Duration;
 import java.util.List;
 
 /** There is more news than nodes may send at once. */
+@Tag("slow")
 class ByteLimitTest {
     /** A quarter of the default. */
     private static final int BYTES_PER_SECOND = 64_000;

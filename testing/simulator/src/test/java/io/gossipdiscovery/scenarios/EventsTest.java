@@ -2,12 +2,12 @@ package io.gossipdiscovery.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.SimNode;
 import io.gossipdiscovery.sim.network.LinkQuality;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
 import io.gossipdiscovery.sim.trace.TraceListener;
-import io.gossipdiscovery.swim.message.TransportKind;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -114,16 +114,16 @@ class EventsTest {
 
     /** Counts packets between applications. */
     private static final class PacketCounter implements TraceListener {
-        /** Position of the message type in a packet, and the lowest type of these messages. */
-        private static final int TYPE_AT = 3;
+        /** Position of the message in a packet, and the lowest kind of these messages. */
+        private static final int MESSAGE_AT = 40;
 
-        private static final int EVENTS = 30;
+        private static final int EVENTS = 17;
         private int packets;
 
         @Override
         public void packet(
                 String what, int node, int peer, TransportKind transport, ByteBuffer content) {
-            packets += what.equals("send") && content.get(TYPE_AT) >= EVENTS ? 1 : 0;
+            packets += what.equals("send") && content.get(MESSAGE_AT) >= EVENTS ? 1 : 0;
         }
     }
 

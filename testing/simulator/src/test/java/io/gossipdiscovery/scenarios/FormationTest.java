@@ -173,7 +173,10 @@ class FormationTest {
     void nodesCanHaveDifferentIntervalsAndTimeouts(long seed) {
         GossipConfig quick = GossipConfig.local();
         ProbeConfig probe =
-                new ProbeConfig(Duration.ofSeconds(3), Duration.ofMillis(500), 3, 3, 8, 3);
+                GossipConfig.lan()
+                        .probe()
+                        .withInterval(Duration.ofSeconds(3))
+                        .withTimeout(Duration.ofMillis(500));
         GossipConfig slow = GossipConfig.lan().probe(probe);
         SimCluster cluster =
                 Scenario.formed(

@@ -39,8 +39,9 @@ class PaperFiguresTest {
         cluster.runUntil(cluster::converged, Duration.ofSeconds(60));
         cluster.start(node);
         cluster.runUntil(cluster::converged, Duration.ofSeconds(20));
-        double probedNanos = suspected.toNanos() - LAN.probe().probeNanos();
-        return probedNanos / LAN.probe().intervalNanos();
+        double probedNanos =
+                suspected.toNanos() - LAN.probe().timeout().toNanos() * LAN.probe().attempts();
+        return probedNanos / LAN.probe().interval().toNanos();
     }
 
     private static boolean isSuspected(SimCluster cluster, int node) {
@@ -88,7 +89,7 @@ class PaperFiguresTest {
             double rounds = Math.ceil(Math.log(nodes));
             assertThat((double) nanos[1])
                     .as("median of %d nodes", nodes)
-                    .isLessThan(rounds * LAN.dissemination().intervalNanos());
+                    .isLessThan(rounds * LAN.dissemination().interval().toNanos());
         }
     }
 

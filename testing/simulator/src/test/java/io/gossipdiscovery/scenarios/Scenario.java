@@ -62,7 +62,7 @@ public final class Scenario {
         return config.probe()
                 .interval()
                 .multipliedBy(Math.min(2L * nodes, 10))
-                .plusNanos(config.probe().probeNanos())
+                .plusNanos(config.probe().timeout().toNanos() * config.probe().attempts())
                 .plus(suspicion.minimum().multipliedBy(suspicion.maximumFactor()))
                 .plusSeconds(2);
     }

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.config.ProbeConfig;
+import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.network.Traffic;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
-import io.gossipdiscovery.swim.message.TransportKind;
 
 import java.time.Duration;
 import java.util.List;
@@ -30,7 +30,10 @@ class SyncTest {
         int nodes = 300;
         // With slow probes, nobody suspects the deaf node. Its refutation would count as traffic.
         ProbeConfig slow =
-                new ProbeConfig(Duration.ofSeconds(3), Duration.ofSeconds(1), 3, 3, 8, 3);
+                GossipConfig.lan()
+                        .probe()
+                        .withInterval(Duration.ofSeconds(3))
+                        .withTimeout(Duration.ofSeconds(1));
         SimCluster cluster =
                 Scenario.formed(
                         SimCluster.of(nodes)

@@ -3,6 +3,7 @@ package io.gossipdiscovery.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
@@ -10,7 +11,6 @@ import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.sim.runtime.SimFailure;
-import io.gossipdiscovery.swim.message.TransportKind;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -103,8 +103,8 @@ class InvariantsTest {
 
     @Test
     void packetsAndLocalHealthHaveLimits() {
-        assertThatThrownBy(() -> world.invariants().checkPacket(node, TransportKind.UDP, 1414))
-                .hasMessageContaining("1414 bytes");
+        assertThatThrownBy(() -> world.invariants().checkPacket(node, TransportKind.UDP, 1415))
+                .hasMessageContaining("1415 bytes");
         assertThatThrownBy(() -> world.invariants().checkLocalHealth(node, 8))
                 .hasMessageContaining("local health of 8");
     }

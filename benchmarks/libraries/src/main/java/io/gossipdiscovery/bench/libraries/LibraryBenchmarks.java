@@ -18,6 +18,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import javax.xml.parsers.ParserConfigurationException;
@@ -106,8 +108,21 @@ public final class LibraryBenchmarks {
 
     private void report() throws IOException, ParserConfigurationException {
         try (Stream<String> lines = Files.lines(results)) {
-            Report report = new Report(lines.flatMap(line -> Result.parse(line).stream()).toList());
-            System.out.println("\n" + report);
+            List<Result> all = lines.flatMap(line -> Result.parse(line).stream()).toList();
+            Report report = new Report(all);
+            String tables =
+                    all.stream()
+                            .collect(
+                                    Collectors.groupingBy(
+                                            result -> result.nodes() == NODES_IN_CHARTS ? 0 : 1,
+                                            TreeMap::new,
+                                            Collectors.toList()))
+                            .values()
+                            .stream()
+                            .map(some -> new Report(some).toString())
+                            .collect(Collectors.joining("\n\n"));
+            System.out.println("\n" + tables);
+            Files.writeString(directory.resolve("tables.md"), tables);
             Charts charts = new Charts(report);
             charts.write(
                     directory, README_CHART, 1, List.of(new Row(Quantity.KILL, NODES_IN_CHARTS)));

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * Counts the calls that fail when an instance is killed, stopped or frozen.
@@ -22,6 +23,14 @@ import java.util.function.Consumer;
 public record FailedCalls(Discovery discovery, boolean isRetrying, int repeats, Duration watchTime)
         implements Benchmark {
     private static final Duration FREEZE_TIME = Duration.ofSeconds(10);
+
+    /** Runs a part of the faults, for systems that need a minute to recover from each. */
+    public List<Row> runShort() {
+        List<Row> rows = new ArrayList<>(end("kill -9", ChildProcess::kill, 2, 20));
+        rows.add(end("SIGTERM", ChildProcess::terminate, 2, 20).get(0));
+        rows.add(freeze(3, 200));
+        return rows;
+    }
 
     @Override
     public List<Row> run() {
@@ -75,21 +84,20 @@ public record FailedCalls(Discovery discovery, boolean isRetrying, int repeats, 
     }
 
     private String what(String fault, int providers, int callsPerSecond) {
-        return "%s%s: %s, one of %d at %d calls/s"
-                .formatted(
-                        discovery,
-                        isRetrying ? " with one retry" : "",
-                        fault,
-                        providers,
-                        callsPerSecond);
+        return "%s, one of %d at %d calls/s%s"
+                .formatted(fault, providers, callsPerSecond, isRetrying ? " with one retry" : "");
     }
 
     private static Row row(String what, List<CallResults> results) {
         results.forEach(result -> System.out.println(what + ": " + result));
+        String failed =
+                results.stream()
+                        .map(result -> Long.toString(result.failed()))
+                        .collect(Collectors.joining(" + "));
         return Row.of(
-                what + ": failed calls each time",
-                "%s of %s",
-                results.stream().map(CallResults::failed).toList(),
-                results.stream().map(result -> result.calls().size()).toList());
+                what + ": failed calls",
+                "%s of %,d",
+                failed,
+                results.stream().mapToInt(result -> result.calls().size()).sum());
     }
 }

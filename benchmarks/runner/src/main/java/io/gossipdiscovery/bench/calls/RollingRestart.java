@@ -22,10 +22,12 @@ public record RollingRestart(Discovery discovery, boolean isRetrying, int repeat
     }
 
     /**
+     * Restarts the instances in one of the two ways.
+     *
      * @param isCareful whether the next instance stops only after the new one gets calls. If not,
      *     it stops as soon as the new one is ready, as in most deployment scripts.
      */
-    private Row restart(boolean isCareful) {
+    public Row restart(boolean isCareful) {
         int restarts = PROVIDERS * Benchmark.repeats(repeats);
         try (CallTest test = new CallTest(discovery, isRetrying, PROVIDERS, CALLS_PER_SECOND)) {
             long start = System.nanoTime();
@@ -36,17 +38,19 @@ public record RollingRestart(Discovery discovery, boolean isRetrying, int repeat
                     test.awaitFirstCall(provider);
                 }
             }
+            CallResults calls = test.callsSince(start);
+            System.out.println(discovery + ": " + calls);
             return Row.of(
-                    "%s%s: restart of %d at %d calls/s, the next one as soon as the new one %s"
+                    "%d restarts among %d instances at %d calls/s%s, each as soon as the last new one %s: failed calls"
                             .formatted(
-                                    discovery,
-                                    isRetrying ? " with one retry" : "",
+                                    restarts,
                                     PROVIDERS,
                                     CALLS_PER_SECOND,
+                                    isRetrying ? " with one retry" : "",
                                     isCareful ? "gets calls" : "is ready"),
-                    "%d restarts: %s",
-                    restarts,
-                    test.callsSince(start));
+                    "%,d of %,d",
+                    calls.failed(),
+                    calls.calls().size());
         }
     }
 }

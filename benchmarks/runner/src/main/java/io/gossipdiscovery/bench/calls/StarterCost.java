@@ -12,8 +12,8 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.UUID;
 import java.util.function.ToDoubleFunction;
 
@@ -37,7 +37,7 @@ public record StarterCost(Launch launch) implements Benchmark {
         List<String> plain = launch.prepare("plain", properties());
         // The jars take turns, because the speed of a shared machine changes from minute to minute.
         List<Round> rounds = new ArrayList<>();
-        for (int i = 0; i < Benchmark.repeats(15); i++) {
+        for (int i = 0; i < Benchmark.repeats(11); i++) {
             rounds.add(
                     new Round(
                             measure("gossip", gossip),
@@ -45,15 +45,15 @@ public record StarterCost(Launch launch) implements Benchmark {
                             measure("plain", plain)));
         }
         return List.of(
-                row("MB jar", rounds, Cost::megabytes),
-                row("s CPU time to the first response", rounds, Cost::cpuSeconds),
-                row("MB heap after garbage collection", rounds, Cost::heapMegabytes));
+                row("size in MB", rounds, Cost::megabytes),
+                row("seconds of CPU until the first response", rounds, Cost::cpuSeconds),
+                row("MB of heap after garbage collection", rounds, Cost::heapMegabytes));
     }
 
     private Row row(String what, List<Round> rounds, ToDoubleFunction<Cost> value) {
         return Row.of(
-                launch + ": " + what,
-                "%s; the starter adds %s, together with Actuator %s",
+                launch.name().toLowerCase(Locale.ROOT).replace('_', ' ') + ": " + what,
+                "%s in all. The starter adds %s, or %s including Actuator",
                 summary(rounds, it -> value.applyAsDouble(it.gossip)),
                 summary(
                         rounds,
@@ -92,15 +92,15 @@ public record StarterCost(Launch launch) implements Benchmark {
         }
     }
 
-    /** Returns the median, the range of the middle half, and the mean with its standard error. */
+    /** Returns the median, and the range of the middle half. */
     private static String summary(List<Round> rounds, ToDoubleFunction<Round> value) {
         double[] sorted = rounds.stream().mapToDouble(value).sorted().toArray();
         int count = sorted.length;
-        double mean = Arrays.stream(sorted).average().orElseThrow();
-        double squares = Arrays.stream(sorted).map(it -> (it - mean) * (it - mean)).sum();
-        double error = Math.sqrt(squares / (count - 1) / count);
-        return "%.2f (%.2f to %.2f; mean %.2f +- %.2f)"
-                .formatted(
-                        sorted[count / 2], sorted[count / 4], sorted[count * 3 / 4], mean, error);
+        return String.format(
+                Locale.ROOT,
+                "%.1f (%.1f to %.1f)",
+                sorted[count / 2],
+                sorted[count / 4],
+                sorted[count * 3 / 4]);
     }
 }

@@ -20,7 +20,7 @@ public record ClusterStart(int nodes, int processes) implements Benchmark {
     @Override
     public List<Row> run() {
         Durations complete = new Durations();
-        for (int i = 0; i < Benchmark.repeats(10); i++) {
+        for (int i = 0; i < Benchmark.repeats(3); i++) {
             complete.add(start());
         }
         return List.of(

@@ -19,7 +19,7 @@ public record FrozenNode(int nodes) implements Benchmark {
         try (RealCluster cluster = RealCluster.start(nodes)) {
             EventLog log = cluster.log();
             int begin = log.mark();
-            for (int i = 0; i < Benchmark.repeats(10); i++) {
+            for (int i = 0; i < Benchmark.repeats(3); i++) {
                 RealCluster.pauseRandomly();
                 int mark = log.mark();
                 long start = cluster.processOf(nodes).freeze();

@@ -18,7 +18,7 @@ public record KilledNode(int nodes) implements Benchmark {
         try (RealCluster cluster = RealCluster.start(nodes)) {
             EventLog log = cluster.log();
             List<Integer> others = cluster.others(nodes);
-            for (int i = 0; i < Benchmark.repeats(50); i++) {
+            for (int i = 0; i < Benchmark.repeats(10); i++) {
                 ChildProcess next = cluster.startProcess(1);
                 RealCluster.pauseRandomly();
                 int mark = log.mark();

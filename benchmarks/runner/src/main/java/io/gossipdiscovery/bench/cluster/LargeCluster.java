@@ -18,12 +18,6 @@ import java.util.stream.LongStream;
  * Thousands of real nodes in one cluster: its start, what it costs when idle, changes and kills.
  */
 public final class LargeCluster implements Benchmark {
-    /**
-     * With the default of three lifelines, a node needs ten file descriptors. A process may often
-     * have only 20,000, so in larger clusters each node has one lifeline.
-     */
-    private static final int MAX_NODES_WITH_DEFAULTS = 1_800;
-
     /** Heap for each member that a node knows, with room for the garbage collector. */
     private static final long HEAP_BYTES_PER_MEMBER = 2_200;
 
@@ -91,13 +85,7 @@ public final class LargeCluster implements Benchmark {
         Jvm jvm =
                 new Jvm(namespace, count, BASE_HEAP_BYTES + HEAP_BYTES_PER_MEMBER * count * nodes);
         jvms.add(jvm);
-        jvm.ask(
-                "start "
-                        + instances
-                        + " "
-                        + count
-                        + " "
-                        + (nodes > MAX_NODES_WITH_DEFAULTS ? 1 : 3));
+        jvm.ask("start " + instances + " " + count + " " + nodes);
         instances += count;
         return jvm;
     }

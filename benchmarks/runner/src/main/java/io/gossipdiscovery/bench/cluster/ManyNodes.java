@@ -2,10 +2,12 @@ package io.gossipdiscovery.bench.cluster;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.config.ProbeConfig;
+import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.network.RealCluster;
-import io.gossipdiscovery.swim.runtime.SwimListener;
 
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +24,7 @@ import java.util.List;
  * with a number. Ends at the end of its input.
  *
  * <pre>
- * start FIRST COUNT L starts nodes one after the other, each with one instance and L lifelines
+ * start FIRST COUNT N starts nodes of a cluster of N, one after the other, each with one instance
  * register ID         registers another instance on the last node; answers when it began
  * await INSTANCES     waits until each node would call exactly so many; answers since when
  * catalog             answers the number of instances in the smallest catalog
@@ -40,6 +42,18 @@ final class ManyNodes {
      * Pause between two starts. Without it, the nodes leave no CPU for the compiler of a new JVM.
      */
     private static final Duration START_PAUSE = Duration.ofMillis(10);
+
+    /**
+     * While more nodes start on two cores, they wait for the CPU for longer than the default {@code
+     * probe.timeout}. They then suspect each other, which costs still more CPU.
+     */
+    private static final int MAX_NODES_WITH_DEFAULT_TIMES = 250;
+
+    /**
+     * With the default of three lifelines, a node needs ten file descriptors. A process may often
+     * have only 20,000, so in larger clusters each node has one lifeline.
+     */
+    private static final int MAX_NODES_WITH_DEFAULT_LIFELINES = 1_800;
 
     private final List<GossipDiscovery> nodes = new ArrayList<>();
     private final List<InstanceCount> counts = new ArrayList<>();
@@ -62,29 +76,41 @@ final class ManyNodes {
             case "await" -> await(Integer.parseInt(command[1]));
             case "catalog" ->
                     nodes.stream()
-                            .mapToInt(node -> node.catalog().routable(SERVICE).size())
+                            .mapToInt(node -> node.route(SERVICE).entries().size())
                             .min()
                             .orElseThrow();
             case "counter" ->
                     nodes.stream()
-                            .mapToLong(node -> node.counters().getOrDefault(command[1], 0L))
+                            .mapToLong(
+                                    node ->
+                                            node.diagnostics()
+                                                    .counters()
+                                                    .getOrDefault(command[1], 0L))
                             .sum();
             case "heap" -> usedHeap();
             default -> throw new IllegalArgumentException(command[0]);
         };
     }
 
-    private long start(int first, int count, int lifelines) {
-        GossipConfig config = GossipConfig.lan().key(KEY).seeds(HOST + ":" + SEED_PORT);
-        config = config.probe(config.probe().withLifelines(lifelines));
+    private long start(int first, int count, int clusterSize) {
+        GossipConfig config =
+                GossipConfig.lan().key(KEY).seeds(HOST + ":" + SEED_PORT).probe(probe(clusterSize));
         for (int number = first; number < first + count; number++) {
             InstanceCount instances = new InstanceCount();
             counts.add(instances);
-            nodes.add(GossipDiscovery.start(config.bind(HOST, SEED_PORT + number), instances));
+            nodes.add(RunningNode.start(config.bind(HOST, SEED_PORT + number), instances));
             register("app-" + number);
             RealCluster.pause(START_PAUSE);
         }
         return nodes.size();
+    }
+
+    private static ProbeConfig probe(int clusterSize) {
+        ProbeConfig probe = GossipConfig.lan().probe();
+        if (clusterSize > MAX_NODES_WITH_DEFAULT_TIMES) {
+            probe = probe.withInterval(Duration.ofSeconds(5)).withTimeout(Duration.ofMillis(1600));
+        }
+        return clusterSize > MAX_NODES_WITH_DEFAULT_LIFELINES ? probe.withLifelines(1) : probe;
     }
 
     private long register(String id) {
@@ -121,7 +147,9 @@ final class ManyNodes {
         }
 
         private static int callable(@Nullable Member member) {
-            return member == null || member.isAvoided() ? 0 : member.instances().size();
+            return member == null || !member.status().isLive() || member.isUnresponsive()
+                    ? 0
+                    : member.instances().size();
         }
     }
 }

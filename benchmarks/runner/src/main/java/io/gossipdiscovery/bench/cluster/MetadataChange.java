@@ -15,7 +15,7 @@ public record MetadataChange(int nodes) implements Benchmark {
     public List<Row> run() {
         Durations received = new Durations();
         try (RealCluster cluster = RealCluster.start(nodes)) {
-            for (int i = 0; i < Benchmark.repeats(50); i++) {
+            for (int i = 0; i < Benchmark.repeats(10); i++) {
                 RealCluster.pauseRandomly();
                 received.add(change(cluster, "register"));
                 change(cluster, "deregister");

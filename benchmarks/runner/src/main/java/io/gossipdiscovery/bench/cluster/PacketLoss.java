@@ -11,6 +11,7 @@ import io.gossipdiscovery.network.RealCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Drops random packets and counts the nodes that are wrongly declared dead. */
 public record PacketLoss(int nodes, int percent) implements Benchmark {
@@ -21,7 +22,7 @@ public record PacketLoss(int nodes, int percent) implements Benchmark {
         List<Long> dead = new ArrayList<>();
         List<Integer> suspicions = new ArrayList<>();
         List<Long> bytes = new ArrayList<>();
-        for (int i = 0; i < Benchmark.repeats(5); i++) {
+        for (int i = 0; i < Benchmark.repeats(1); i++) {
             try (RealCluster cluster = RealCluster.start(nodes)) {
                 EventLog log = cluster.log();
                 RealCluster.pauseRandomly();
@@ -37,7 +38,15 @@ public record PacketLoss(int nodes, int percent) implements Benchmark {
         }
         String loss = "%d %% packet loss for 90 s, %d nodes: ".formatted(percent, nodes);
         return List.of(
-                Row.of(loss + "wrongly declared dead", "%s; suspicions %s", dead, suspicions),
-                Row.of(loss + "bytes per second sent by each node", "%s", bytes));
+                Row.of(
+                        loss + "wrongly declared dead",
+                        "%s, after %s suspicions",
+                        list(dead),
+                        list(suspicions)),
+                Row.of(loss + "bytes per second sent by each node", "%s", list(bytes)));
+    }
+
+    private static String list(List<?> values) {
+        return values.stream().map(String::valueOf).collect(Collectors.joining(" / "));
     }
 }

@@ -15,7 +15,7 @@ public record Partition(int nodes) implements Benchmark {
     @Override
     public List<Row> run() {
         Durations merged = new Durations();
-        for (int i = 0; i < Benchmark.repeats(5); i++) {
+        for (int i = 0; i < Benchmark.repeats(1); i++) {
             try (RealCluster cluster = RealCluster.start(nodes)) {
                 List<Integer> half = RealCluster.nodes(1, nodes / 2);
                 List<Integer> otherHalf = cluster.others(half);

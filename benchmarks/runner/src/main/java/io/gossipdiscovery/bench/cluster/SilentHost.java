@@ -17,7 +17,7 @@ public record SilentHost(int nodes) implements Benchmark {
         try (RealCluster cluster = RealCluster.start(nodes)) {
             EventLog log = cluster.log();
             List<Integer> others = cluster.others(nodes);
-            for (int i = 0; i < Benchmark.repeats(20); i++) {
+            for (int i = 0; i < Benchmark.repeats(10); i++) {
                 RealCluster.pauseRandomly();
                 int mark = log.mark();
                 long start = System.nanoTime();

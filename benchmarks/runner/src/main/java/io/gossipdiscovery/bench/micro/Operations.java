@@ -1,26 +1,29 @@
 package io.gossipdiscovery.bench.micro;
 
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.encryption.EncryptionKey;
-import io.gossipdiscovery.encryption.KeyRing;
-import io.gossipdiscovery.encryption.PacketCipher;
+import io.gossipdiscovery.internal.catalog.MemberCatalog;
+import io.gossipdiscovery.internal.encryption.EncryptionKey;
+import io.gossipdiscovery.internal.encryption.KeyRing;
+import io.gossipdiscovery.internal.encryption.PacketCipher;
+import io.gossipdiscovery.internal.swim.Swim;
+import io.gossipdiscovery.internal.swim.message.Message;
+import io.gossipdiscovery.internal.swim.message.Packet;
+import io.gossipdiscovery.internal.swim.message.PacketReader;
+import io.gossipdiscovery.internal.swim.message.PacketWriter;
+import io.gossipdiscovery.internal.swim.message.Rumor;
+import io.gossipdiscovery.internal.swim.message.RumorCodec;
+import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.swim.message.WireVersions;
+import io.gossipdiscovery.internal.swim.runtime.Outbox;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
-import io.gossipdiscovery.swim.Swim;
-import io.gossipdiscovery.swim.message.Message;
-import io.gossipdiscovery.swim.message.Packet;
-import io.gossipdiscovery.swim.message.PacketReader;
-import io.gossipdiscovery.swim.message.PacketWriter;
-import io.gossipdiscovery.swim.message.Rumor;
-import io.gossipdiscovery.swim.message.RumorCodec;
-import io.gossipdiscovery.swim.message.TransportKind;
-import io.gossipdiscovery.swim.runtime.Outbox;
+import io.gossipdiscovery.routing.Route;
+import io.gossipdiscovery.routing.Router;
 
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -69,7 +72,8 @@ public class Operations {
     private PacketCipher receiver;
     private Swim swim;
     private final List<Member> members = new ArrayList<>();
-    private Catalog catalog = Catalog.EMPTY;
+    private final Router router = Router.create();
+    private MemberCatalog catalog = MemberCatalog.EMPTY;
     private long now;
     private long replies;
 
@@ -78,7 +82,7 @@ public class Operations {
         for (int i = 0; i < NODES; i++) {
             members.add(member(i, MemberStatus.ALIVE));
         }
-        catalog = Catalog.EMPTY.next(members);
+        catalog = MemberCatalog.of(members);
         rumors = new byte[RUMORS][];
         for (int i = 0; i < RUMORS; i++) {
             rumors[i] = RumorCodec.encode(new Rumor.Alive(id(i + 2), 7));
@@ -91,7 +95,14 @@ public class Operations {
         KeyRing keys = KeyRing.parse(List.of(EncryptionKey.generate()), CLUSTER);
         sender = new PacketCipher(CLUSTER, keys, new Random(1));
         receiver = new PacketCipher(CLUSTER, keys, new Random(2));
-        swim = new Swim(SELF, GossipConfig.lan(), new Random(1), outbox, event -> {});
+        swim =
+                new Swim(
+                        SELF,
+                        GossipConfig.lan(),
+                        WireVersions.CURRENT,
+                        new Random(1),
+                        outbox,
+                        event -> {});
         swim.start(0);
         joinAll();
     }
@@ -115,8 +126,8 @@ public class Operations {
 
     /** The load balancer does this before each call. */
     @Benchmark
-    public List<CatalogEntry> readRoutable() {
-        return catalog.routable("cart");
+    public Route readRoutable() {
+        return router.route(catalog, "cart", now);
     }
 
     /** Writes a ping with ten rumors. */
@@ -158,8 +169,9 @@ public class Operations {
     @Benchmark
     public Catalog updateCatalog() {
         boolean isAlive = members.get(1).status() == MemberStatus.ALIVE;
+        List<Member> before = List.copyOf(members);
         members.set(1, member(1, isAlive ? MemberStatus.SUSPECT : MemberStatus.ALIVE));
-        catalog = catalog.next(members);
+        catalog = catalog.next(before, members);
         return catalog;
     }
 

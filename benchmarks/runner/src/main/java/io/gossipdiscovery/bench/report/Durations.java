@@ -23,14 +23,15 @@ public final class Durations {
 
     @Override
     public String toString() {
-        double mean = nanos.stream().mapToLong(Long::longValue).average().orElse(Double.NaN) / 1e9;
-        return String.format(
-                Locale.ROOT,
-                "mean %.3f, median %.3f, 95 %% %.3f, worst %.3f s (%d)",
-                mean,
-                seconds(50),
-                seconds(95),
-                seconds(100),
-                nanos.size());
+        return switch (nanos.size()) {
+            case 0 -> "not within the measurement";
+            case 1 -> text(100);
+            default -> "median " + text(50) + ", worst " + text(100) + " (" + nanos.size() + ")";
+        };
+    }
+
+    private String text(int percent) {
+        double seconds = seconds(percent);
+        return String.format(Locale.ROOT, seconds < 0.1 ? "%.3f s" : "%.2f s", seconds);
     }
 }

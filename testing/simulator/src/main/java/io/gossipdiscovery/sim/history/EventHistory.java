@@ -1,8 +1,8 @@
 package io.gossipdiscovery.sim.history;
 
+import io.gossipdiscovery.messaging.EventsLost;
+import io.gossipdiscovery.messaging.UserEvent;
 import io.gossipdiscovery.model.NodeId;
-import io.gossipdiscovery.model.messaging.EventsLost;
-import io.gossipdiscovery.model.messaging.UserEvent;
 
 import java.util.ArrayList;
 import java.util.Collection;

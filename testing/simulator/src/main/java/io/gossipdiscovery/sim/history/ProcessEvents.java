@@ -1,7 +1,7 @@
 package io.gossipdiscovery.sim.history;
 
-import io.gossipdiscovery.model.messaging.EventsLost;
-import io.gossipdiscovery.model.messaging.UserEvent;
+import io.gossipdiscovery.messaging.EventsLost;
+import io.gossipdiscovery.messaging.UserEvent;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,10 +1,10 @@
 package io.gossipdiscovery.sim.network;
 
+import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.sim.runtime.SimAddresses;
 import io.gossipdiscovery.sim.runtime.SimLoop;
 import io.gossipdiscovery.sim.trace.Trace;
-import io.gossipdiscovery.swim.message.TransportKind;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -37,6 +37,7 @@ public final class SimNetwork {
     private final Lifelines lifelines;
     private final Traffic[] sent;
     private final BitSet behindNat = new BitSet();
+    private final BitSet filtered = new BitSet();
 
     /** Creates a network. The list of hosts may be filled later. */
     public SimNetwork(
@@ -96,6 +97,15 @@ public final class SimNetwork {
         note("deafen", Arrays.toString(nodes));
     }
 
+    /**
+     * Drops what is sent to the gossip port of a node, like a firewall without connection tracking.
+     * The node can still open connections to others.
+     */
+    public void filterPort(int node) {
+        filtered.set(node);
+        note("filter port", node);
+    }
+
     /** Drops everything that these nodes send to others. */
     public void mute(int... nodes) {
         links.mute(nodes);
@@ -132,6 +142,7 @@ public final class SimNetwork {
     public void heal() {
         links.heal();
         behindNat.clear();
+        filtered.clear();
         note("heal", "");
     }
 
@@ -144,6 +155,8 @@ public final class SimNetwork {
         return links.isUsable(one, other)
                 && !behindNat.get(one)
                 && !behindNat.get(other)
+                && !filtered.get(one)
+                && !filtered.get(other)
                 && (links.isOpen(TransportKind.UDP, one, other)
                         || links.isOpen(TransportKind.TCP, one, other));
     }
@@ -152,6 +165,7 @@ public final class SimNetwork {
     boolean isConnectable(int from, int to) {
         return links.isUsable(from, to)
                 && !behindNat.get(to)
+                && !filtered.get(to)
                 && links.isOpen(TransportKind.TCP, from, to);
     }
 
@@ -175,6 +189,7 @@ public final class SimNetwork {
                 sent[from].plus(isUdp ? new Traffic(1, bytes, 0, 0) : new Traffic(0, 0, 1, bytes));
         if (to == SimAddresses.UNKNOWN
                 || behindNat.get(to) && !isNatReply
+                || filtered.get(to)
                 || links.isBlocked(transport, from, to)) {
             trace.packet("blocked", from, to, transport, content);
             return;

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.sim.runtime;
 
-import io.gossipdiscovery.swim.message.WireFormat;
+import io.gossipdiscovery.internal.swim.message.WireFormat;
 
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.params.provider.Arguments;

@@ -1,12 +1,12 @@
 package io.gossipdiscovery.sim.trace;
 
+import io.gossipdiscovery.internal.swim.message.InvalidPacketException;
+import io.gossipdiscovery.internal.swim.message.Message;
+import io.gossipdiscovery.internal.swim.message.Packet;
+import io.gossipdiscovery.internal.swim.message.PacketReader;
+import io.gossipdiscovery.internal.swim.message.Rumor;
+import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.swim.message.InvalidPacketException;
-import io.gossipdiscovery.swim.message.Message;
-import io.gossipdiscovery.swim.message.Packet;
-import io.gossipdiscovery.swim.message.PacketReader;
-import io.gossipdiscovery.swim.message.Rumor;
-import io.gossipdiscovery.swim.message.TransportKind;
 
 import java.nio.ByteBuffer;
 import java.util.stream.Collectors;

@@ -1,11 +1,11 @@
 package io.gossipdiscovery.sim.trace;
 
+import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.swim.message.WireFormat;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.sim.history.Views;
 import io.gossipdiscovery.sim.runtime.SimAddresses;
 import io.gossipdiscovery.sim.runtime.SimLoop;
-import io.gossipdiscovery.swim.message.TransportKind;
-import io.gossipdiscovery.swim.message.WireFormat;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.sim.trace;
 
+import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.model.Member;
-import io.gossipdiscovery.swim.message.TransportKind;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.sim.memberlist;
 
-import io.gossipdiscovery.swim.runtime.SwimListener;
+import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 
 /** Lifeguard's local health. 0 is healthy. Each point makes the probe interval longer. */
 final class Awareness {

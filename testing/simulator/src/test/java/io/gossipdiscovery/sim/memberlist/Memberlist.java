@@ -1,5 +1,8 @@
 package io.gossipdiscovery.sim.memberlist;
 
+import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.swim.runtime.Outbox;
+import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
@@ -7,9 +10,6 @@ import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.sim.Protocol;
 import io.gossipdiscovery.sim.memberlist.Message.Kind;
-import io.gossipdiscovery.swim.message.TransportKind;
-import io.gossipdiscovery.swim.runtime.Outbox;
-import io.gossipdiscovery.swim.runtime.SwimListener;
 
 import java.nio.ByteBuffer;
 import java.time.Duration;

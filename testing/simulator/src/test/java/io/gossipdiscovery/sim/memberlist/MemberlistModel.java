@@ -1,10 +1,10 @@
 package io.gossipdiscovery.sim.memberlist;
 
 import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.swim.runtime.Outbox;
+import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.sim.Protocol;
-import io.gossipdiscovery.swim.runtime.Outbox;
-import io.gossipdiscovery.swim.runtime.SwimListener;
 
 import java.util.random.RandomGenerator;
 

@@ -2,14 +2,14 @@ package io.gossipdiscovery.sim.memberlist;
 
 import static io.gossipdiscovery.model.FailureEvidence.NO_REPLY;
 
+import io.gossipdiscovery.internal.swim.message.Rumor;
+import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.sim.memberlist.Message.Kind;
-import io.gossipdiscovery.swim.message.Rumor;
-import io.gossipdiscovery.swim.runtime.SwimListener;
 
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,10 +1,10 @@
 package io.gossipdiscovery.sim.memberlist;
 
+import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.sim.memberlist.Message.Kind;
-import io.gossipdiscovery.swim.message.TransportKind;
 
 import java.util.HashMap;
 import java.util.List;

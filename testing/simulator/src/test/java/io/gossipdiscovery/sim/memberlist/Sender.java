@@ -1,7 +1,7 @@
 package io.gossipdiscovery.sim.memberlist;
 
+import io.gossipdiscovery.internal.swim.runtime.Outbox;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.swim.runtime.Outbox;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

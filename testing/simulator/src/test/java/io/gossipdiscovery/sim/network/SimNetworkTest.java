@@ -2,7 +2,7 @@ package io.gossipdiscovery.sim.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.swim.message.TransportKind;
+import io.gossipdiscovery.internal.swim.message.TransportKind;
 
 import org.junit.jupiter.api.Test;
 

@@ -1,11 +1,11 @@
 package io.gossipdiscovery.sim.network;
 
+import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.sim.runtime.SimAddresses;
 import io.gossipdiscovery.sim.runtime.SimLoop;
 import io.gossipdiscovery.sim.trace.Trace;
 import io.gossipdiscovery.sim.trace.TraceListener;
-import io.gossipdiscovery.swim.message.TransportKind;
 
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -56,20 +56,19 @@ enum Contender {
         SuspicionConfig suspicion = LAN.suspicion();
         return GossipConfig.lan()
                 .probe(
-                        new ProbeConfig(
-                                probe.interval(),
-                                probe.timeout(),
-                                probe.attempts(),
-                                probe.helpers(),
-                                1,
-                                3))
+                        it ->
+                                it.withInterval(probe.interval())
+                                        .withTimeout(probe.timeout())
+                                        .withAttempts(probe.attempts())
+                                        .withHelpers(probe.helpers())
+                                        .withHealthCeiling(1))
                 .suspicion(
-                        new SuspicionConfig(
-                                suspicion.minimum(),
-                                1,
-                                suspicion.confirmations(),
-                                suspicion.frozenTimeout(),
-                                suspicion.isolationTimeout(),
-                                suspicion.flapLimit()));
+                        it ->
+                                it.withMinimum(suspicion.minimum())
+                                        .withMaximumFactor(1)
+                                        .withConfirmations(suspicion.confirmations())
+                                        .withFrozenTimeout(suspicion.frozenTimeout())
+                                        .withIsolationTimeout(suspicion.isolationTimeout())
+                                        .withFlapLimit(suspicion.flapLimit()));
     }
 }

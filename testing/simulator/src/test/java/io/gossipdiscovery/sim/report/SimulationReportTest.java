@@ -9,7 +9,6 @@ import io.gossipdiscovery.sim.network.LinkQuality;
 import io.gossipdiscovery.sim.network.Traffic;
 
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,20 +29,16 @@ class SimulationReportTest {
             virtual seconds: mean, and maximum in parentheses. The memberlist model follows the documentation of HashiCorp's memberlist and its
             LAN defaults.
 
-            To write this page again, run `mvn -q -Preport -pl testing/simulator -am test`.
+            To write this page again, run `./dev report`.
             """;
 
+    /** With {@code -Dsim.report=true}, runs them at full size and writes the document. */
     @Test
     void allExperimentsWork() throws IOException {
-        Path file = Path.of("target", "simulation-report.md");
-        write(file, false);
+        boolean isFull = Boolean.getBoolean("sim.report");
+        Path file = Path.of(isFull ? "../../docs/reference" : "target", "simulation-report.md");
+        write(file, isFull);
         assertThat(Files.readString(file)).contains("| A process is killed |", "ln n");
-    }
-
-    @Test
-    @EnabledIfSystemProperty(named = "sim.report", matches = ".+")
-    void writeReport() throws IOException {
-        write(Path.of("../../docs/reference/simulation-report.md"), true);
     }
 
     private static void write(Path file, boolean isFull) throws IOException {

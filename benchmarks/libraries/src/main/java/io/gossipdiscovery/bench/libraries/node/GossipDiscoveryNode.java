@@ -40,7 +40,7 @@ final class GossipDiscoveryNode implements Node {
 
     @Override
     public Set<Integer> members() {
-        return node.catalog().routable(SERVICE).stream()
+        return node.route(SERVICE).entries().stream()
                 .map(entry -> entry.instance().port())
                 .collect(Collectors.toSet());
     }

@@ -74,7 +74,11 @@ public final class Report {
                     table.append("\n| ").append(row.title()).append(" | ");
                     table.append(
                             libraries.stream()
-                                    .map(library -> text(cells.get(library), best))
+                                    .map(
+                                            library ->
+                                                    text(
+                                                            cells.get(library),
+                                                            cells.size() > 1 ? best : Double.NaN))
                                     .collect(Collectors.joining(" | ", "", " |")));
                 });
         return table.toString();

@@ -1,0 +1,151 @@
+package io.gossipdiscovery.bench;
+
+import io.gossipdiscovery.bench.calls.Discovery;
+import io.gossipdiscovery.bench.report.Row;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Measures everything that {@code docs/reference/benchmarks.md} shows, and replaces all its tables
+ * at once. The comparison of the libraries must have run just before.
+ */
+record Page(Path repository) {
+    private static final Pattern BLOCK =
+            Pattern.compile("(?s)(<!-- measured: ([a-z-]+) -->\n).*?(<!-- end -->)");
+
+    void write() throws Exception {
+        if (!Discovery.CONSUL.isInstalled()) {
+            throw new IllegalStateException("The page needs the program consul on the PATH");
+        }
+        Path libraries = repository.resolve("benchmarks/libraries/target");
+        Map<String, String> blocks = new LinkedHashMap<>();
+        blocks.put("run", describeRun());
+        blocks.put("libraries", Files.readString(libraries.resolve("tables.md")));
+        blocks.put(
+                "cluster",
+                table(
+                        "kill",
+                        "silent-host",
+                        "freeze",
+                        "leave",
+                        "metadata",
+                        "start",
+                        "loss",
+                        "partition"));
+        blocks.put("large-cluster", table("250-nodes", "1000-nodes"));
+        blocks.put("calls", table("calls", "restart"));
+        blocks.put("cost", table("cost", "cost-cds"));
+        Map<String, List<Row>> registries = new LinkedHashMap<>();
+        registries.put("gossip-discovery", measure("compare-gossip"));
+        registries.put("Eureka", measure("compare-eureka"));
+        registries.put("ZooKeeper", measure("compare-zookeeper"));
+        registries.put("Consul", measure("compare-consul"));
+        blocks.put("registries", table(registries));
+
+        Path page = repository.resolve("docs/reference/benchmarks.md");
+        Files.writeString(page, replace(Files.readString(page), blocks));
+        for (String chart :
+                List.of("killed-light", "killed-dark", "libraries-light", "libraries-dark")) {
+            Files.copy(
+                    libraries.resolve(chart + ".svg"),
+                    repository.resolve("docs/images/" + chart + ".svg"),
+                    StandardCopyOption.REPLACE_EXISTING);
+        }
+    }
+
+    private String describeRun() throws IOException {
+        return "All tables come from one run of commit `%s` on %s, with %d cores and JDK %s."
+                .formatted(
+                        commit(),
+                        LocalDate.now(),
+                        Runtime.getRuntime().availableProcessors(),
+                        Runtime.version().feature());
+    }
+
+    private String commit() throws IOException {
+        Process git =
+                new ProcessBuilder("git", "log", "-1", "--format=%h")
+                        .directory(repository.toFile())
+                        .start();
+        return new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+    }
+
+    /** Keeps the rows of each benchmark in a file, so that a run that has failed can go on. */
+    private List<Row> measure(String... benchmarks) throws Exception {
+        Path directory = repository.resolve("benchmarks/runner/target/page/" + commit());
+        Files.createDirectories(directory);
+        List<Row> rows = new ArrayList<>();
+        for (String name : benchmarks) {
+            Path file = directory.resolve(name + ".tsv");
+            if (!Files.exists(file)) {
+                Files.write(
+                        file,
+                        Benchmarks.run(name).stream()
+                                .map(row -> row.what() + "\t" + row.measured())
+                                .toList());
+            }
+            for (String line : Files.readAllLines(file)) {
+                String[] cells = line.split("\t", 2);
+                rows.add(new Row(cells[0], cells[1]));
+            }
+        }
+        return rows;
+    }
+
+    private static String replace(String page, Map<String, String> blocks) {
+        return BLOCK.matcher(page)
+                .replaceAll(
+                        block -> {
+                            String text = blocks.get(block.group(2));
+                            if (text == null) {
+                                throw new IllegalStateException(
+                                        "Nothing measures " + block.group(2));
+                            }
+                            return "$1\n" + Matcher.quoteReplacement(text.strip()) + "\n\n$3";
+                        });
+    }
+
+    private String table(String... benchmarks) throws Exception {
+        return table(Map.of("measured", measure(benchmarks)));
+    }
+
+    /** Returns a table in Markdown, with one column for each list of rows. */
+    static String table(Map<String, List<Row>> columns) {
+        StringBuilder table =
+                new StringBuilder(
+                        "| what | "
+                                + String.join(" | ", columns.keySet())
+                                + " |\n|---|"
+                                + "---|".repeat(columns.size()));
+        for (String what :
+                columns.values().stream()
+                        .flatMap(List::stream)
+                        .map(Row::what)
+                        .distinct()
+                        .toList()) {
+            table.append("\n| ").append(what).append(" |");
+            columns.values()
+                    .forEach(rows -> table.append(' ').append(cell(rows, what)).append(" |"));
+        }
+        return table.toString();
+    }
+
+    private static String cell(List<Row> rows, String what) {
+        return rows.stream()
+                .filter(row -> row.what().equals(what))
+                .map(Row::measured)
+                .collect(Collectors.joining("; "));
+    }
+}

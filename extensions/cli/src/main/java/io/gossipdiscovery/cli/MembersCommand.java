@@ -1,0 +1,55 @@
+package io.gossipdiscovery.cli;
+
+import io.gossipdiscovery.cli.internal.Cluster;
+import io.gossipdiscovery.cli.internal.Past;
+import io.gossipdiscovery.cli.internal.Table;
+import io.gossipdiscovery.cli.internal.View;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.NodeMetadata;
+
+import picocli.CommandLine.Command;
+
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+
+@Command(name = "members", description = "Lists all nodes, also those that died in the last hour.")
+final class MembersCommand extends ClusterCommand {
+    @Override
+    Answer ask(Cluster cluster) throws Cluster.NoAnswerException, InterruptedException {
+        View view = cluster.view();
+        return list(view, Past.of(cluster, view));
+    }
+
+    static Answer list(View view, Past past) {
+        Table table = new Table("node", "status", "instances", "zone", "started");
+        view.members().stream()
+                .sorted(Comparator.comparing(Member::id))
+                .forEach(
+                        member ->
+                                table.add(
+                                        member.id().address().toString(),
+                                        View.text(member.status()),
+                                        names(member, past),
+                                        zone(member),
+                                        member.id()
+                                                .started()
+                                                .truncatedTo(ChronoUnit.SECONDS)
+                                                .toString()));
+        return new Answer(true, table.data(), table.text());
+    }
+
+    /** A node removes its instances before it leaves, so their names come from the past. */
+    private static List<String> names(Member member, Past past) {
+        boolean isNameless = !member.status().isLive() && member.instances().isEmpty();
+        List<Instance> instances = isNameless ? past.ofNode(member.id()) : member.instances();
+        return instances.stream().map(Instance::name).toList();
+    }
+
+    private static String zone(Member member) {
+        return member.metadata()
+                .map(known -> known.labels().getOrDefault(NodeMetadata.ZONE, ""))
+                .orElse("");
+    }
+}

@@ -1,0 +1,26 @@
+package io.gossipdiscovery.cli;
+
+import io.gossipdiscovery.cli.internal.Cluster;
+import io.gossipdiscovery.internal.encryption.KeySource;
+
+import picocli.CommandLine.Command;
+
+import java.util.List;
+
+@Command(
+        name = "read-only-key",
+        description = {
+            "Prints a key that can read the cluster, but can neither join nor change it.",
+            "It is derived from the key of the cluster. No node is asked."
+        })
+final class ReadOnlyKeyCommand extends ClusterCommand {
+    @Override
+    Answer ask(Cluster cluster) {
+        List<String> keys = new KeySource(cluster.config()).readOnlyTexts();
+        if (keys.isEmpty()) {
+            throw gossip.wrongUsage(
+                    "Set the key of the cluster in " + Gossip.KEY_VARIABLE + " or --key-file.");
+        }
+        return Answer.of(keys);
+    }
+}

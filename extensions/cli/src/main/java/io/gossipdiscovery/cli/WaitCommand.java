@@ -1,0 +1,155 @@
+package io.gossipdiscovery.cli;
+
+import io.gossipdiscovery.cli.internal.Cluster;
+import io.gossipdiscovery.cli.internal.Past;
+import io.gossipdiscovery.cli.internal.View;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.routing.Route;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeMap;
+
+@Command(
+        name = "wait",
+        description = {
+            "Waits until callers know new instances of a service, for example during a deployment.",
+            "The answer is yes as soon as all nodes would call them."
+        })
+final class WaitCommand extends ClusterCommand {
+    private static final long INTERVAL_MILLIS = 250;
+
+    /** The nodes that must know the instances. */
+    enum SeenBy {
+        ALL,
+        ONE
+    }
+
+    @Parameters(paramLabel = "SERVICE", description = "Name of the service")
+    private String service = "";
+
+    @Option(
+            names = "--instances",
+            paramLabel = "N",
+            defaultValue = "1",
+            description = "Minimum number of instances. Default: 1")
+    private int instances;
+
+    @Option(
+            names = "--version",
+            paramLabel = "V",
+            description = "Count only instances with this version of the application")
+    private String version = "";
+
+    @Option(
+            names = "--seen-by",
+            paramLabel = "all|one",
+            defaultValue = "all",
+            description = "Ask all nodes, or only one. Default: all")
+    private SeenBy seenBy = SeenBy.ALL;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "SECONDS",
+            defaultValue = "60",
+            description = "The answer is no after this time. Default: 60")
+    private int timeout;
+
+    @Override
+    Answer ask(Cluster cluster) throws Cluster.NoAnswerException, InterruptedException {
+        long deadline = System.nanoTime() + Duration.ofSeconds(timeout).toNanos();
+        while (true) {
+            boolean isLast = System.nanoTime() >= deadline;
+            try {
+                Answer answer = count(cluster, isLast);
+                if (answer.isYes() || isLast) {
+                    return answer;
+                }
+            } catch (Cluster.NoAnswerException e) {
+                if (isLast) {
+                    throw e; // until then, the first node may be starting
+                }
+            }
+            Thread.sleep(INTERVAL_MILLIS);
+        }
+    }
+
+    private Answer count(Cluster cluster, boolean isLast)
+            throws Cluster.NoAnswerException, InterruptedException {
+        View first = cluster.view();
+        List<Address> callers = seenBy == SeenBy.ALL ? first.live() : List.of(first.node());
+        Map<Address, View> views =
+                cluster.ask(callers, (reader, node) -> new View(node, reader.members(node)));
+        Map<String, Object> data = new TreeMap<>();
+        List<String> text = new ArrayList<>();
+        Map<Long, List<String>> byCount = new TreeMap<>();
+        for (Address caller : callers) {
+            View view = views.get(caller);
+            long count = view == null ? 0 : count(view);
+            data.put(caller.toString(), count);
+            if (view == null) {
+                text.add(caller + " does not answer");
+            } else if (count < instances) {
+                byCount.computeIfAbsent(count, key -> new ArrayList<>()).add(caller.toString());
+            } else if (seenBy == SeenBy.ALL && !callers.containsAll(view.live())) {
+                text.add(caller + " knows new nodes, which were not asked yet");
+            }
+        }
+        if (isLast && !byCount.isEmpty() && views.values().stream().noneMatch(this::knowsService)) {
+            SortedSet<String> known = Past.of(cluster, first).services(first);
+            text.add(
+                    known.contains(service)
+                            ? "No node knows an instance of "
+                                    + service
+                                    + ". See: explain "
+                                    + service
+                            : "No node knows the service "
+                                    + service
+                                    + "."
+                                    + Answer.suggestion(service, known));
+        } else {
+            byCount.forEach(
+                    (count, nodes) ->
+                            text.add(
+                                    "%s %s %d of %d healthy instances"
+                                            .formatted(
+                                                    Answer.names(nodes),
+                                                    nodes.size() == 1 ? "knows" : "know",
+                                                    count,
+                                                    instances)));
+        }
+        boolean isYes = text.isEmpty();
+        if (isYes) {
+            text.add(
+                    "%d of %d nodes would call at least %d %s of %s"
+                            .formatted(
+                                    callers.size(),
+                                    first.live().size(),
+                                    instances,
+                                    instances == 1 ? "instance" : "instances",
+                                    service));
+        }
+        return new Answer(isYes, data, text);
+    }
+
+    private boolean knowsService(View view) {
+        return view.catalog().services().stream().anyMatch(service::equalsIgnoreCase);
+    }
+
+    /** Returns how many healthy instances a node knows. A fallback does not count. */
+    private long count(View view) {
+        Route route = View.route(view.catalog(), service);
+        return route.isFallback()
+                ? 0
+                : route.instances().stream()
+                        .filter(it -> version.isEmpty() || version.equals(it.version()))
+                        .count();
+    }
+}

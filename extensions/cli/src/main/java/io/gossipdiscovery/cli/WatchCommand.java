@@ -1,0 +1,56 @@
+package io.gossipdiscovery.cli;
+
+import io.gossipdiscovery.cli.ClusterCommand.Answer;
+import io.gossipdiscovery.cli.internal.Cluster;
+import io.gossipdiscovery.cli.internal.View;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ParentCommand;
+
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.Callable;
+
+@Command(
+        name = "watch",
+        description = "Prints each change of a node or instance, until you stop it with Ctrl+C.")
+final class WatchCommand implements Callable<Integer> {
+    /** {@code LocalTime.toString} would leave out the seconds at a full minute. */
+    static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
+
+    private static final long INTERVAL_MILLIS = 500;
+
+    @ParentCommand
+    @SuppressWarnings("NullAway.Init") // set by picocli
+    private Gossip gossip;
+
+    @Override
+    public Integer call() throws Cluster.NoAnswerException, InterruptedException {
+        Cluster cluster = gossip.cluster();
+        View last = cluster.view();
+        print("cluster", last.live().size() + " nodes");
+        while (true) {
+            Thread.sleep(INTERVAL_MILLIS);
+            View next = cluster.view();
+            for (DiffCommand.Difference change :
+                    DiffCommand.differences(last.facts(), next.facts())) {
+                String now = change.second();
+                print(change.what(), now.equals(DiffCommand.UNKNOWN) ? "removed" : now);
+            }
+            last = next;
+        }
+    }
+
+    private void print(String what, String status) {
+        String time = TIME.format(LocalTime.now(ZoneId.systemDefault()));
+        gossip.print(
+                new Answer(
+                        true,
+                        Map.of("time", time, "what", what, "status", status),
+                        List.of(time + "  " + what + ": " + status)));
+    }
+}

@@ -1,0 +1,5 @@
+/** What the commands share: asking the nodes, and tables. */
+@NullMarked
+package io.gossipdiscovery.cli.internal;
+
+import org.jspecify.annotations.NullMarked;

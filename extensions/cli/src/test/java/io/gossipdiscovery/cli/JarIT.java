@@ -1,0 +1,98 @@
+package io.gossipdiscovery.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.slf4j.Logger;
+
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+
+/** Tests gossip.jar, which contains its libraries. */
+class JarIT {
+    private static final Path JAR = Path.of("target/gossip.jar");
+    private static final String THIRD_PARTY = "META-INF/THIRD-PARTY.txt";
+    private static final String PACKAGE = "  Package: ";
+
+    @ParameterizedTest
+    @CsvSource({"members, stock", "settings, probe.interval"})
+    void theJarReadsAClusterByItself(String verb, String expected)
+            throws IOException, InterruptedException {
+        try (TestCluster cluster = new TestCluster("")) {
+            cluster.start("stock", "1.0");
+            List<String> command = new ArrayList<>();
+            command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+            command.addAll(List.of("-jar", JAR.toString()));
+            command.addAll(List.of(cluster.withSeed(verb, "--json")));
+
+            Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+            String output =
+                    new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+            assertThat(process.waitFor()).as(output).isZero();
+            assertThat(output).contains(expected);
+        }
+    }
+
+    @Test
+    void theJarHasOurLicense() throws IOException {
+        assertThat(read(JAR, "META-INF/LICENSE"))
+                .isEqualTo(Files.readString(Path.of("../../LICENSE")));
+    }
+
+    @Test
+    void theListOfLicensesNamesExactlyTheLibrariesInTheJar() throws IOException {
+        List<String> listed =
+                read(JAR, THIRD_PARTY)
+                        .lines()
+                        .filter(line -> line.startsWith(PACKAGE))
+                        .map(line -> line.substring(PACKAGE.length()))
+                        .toList();
+        try (ZipFile jar = new ZipFile(JAR.toFile())) {
+            List<String> found =
+                    jar.stream()
+                            .map(ZipEntry::getName)
+                            .filter(name -> name.endsWith(".class"))
+                            .map(name -> name.substring(0, name.lastIndexOf('/')).replace('/', '.'))
+                            .filter(name -> !name.startsWith("io.gossipdiscovery"))
+                            .map(
+                                    name ->
+                                            listed.stream()
+                                                    .filter(it -> (name + ".").startsWith(it + "."))
+                                                    .findFirst()
+                                                    .orElse(name))
+                            .distinct()
+                            .toList();
+
+            assertThat(found)
+                    .as("each library needs its license, and its NOTICE file, in %s", THIRD_PARTY)
+                    .containsExactlyInAnyOrderElementsOf(listed);
+        }
+    }
+
+    @Test
+    void theLicenseOfSlf4jIsThatOfTheVersionInTheJar() throws IOException, URISyntaxException {
+        Path slf4j =
+                Path.of(Logger.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+
+        assertThat(read(JAR, THIRD_PARTY))
+                .containsIgnoringWhitespaces(read(slf4j, "META-INF/LICENSE.txt"));
+    }
+
+    private static String read(Path jar, String name) throws IOException {
+        try (ZipFile zip = new ZipFile(jar.toFile())) {
+            ZipEntry entry = zip.getEntry(name);
+            assertThat(entry).as("%s in %s", name, jar).isNotNull();
+            return new String(zip.getInputStream(entry).readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+}

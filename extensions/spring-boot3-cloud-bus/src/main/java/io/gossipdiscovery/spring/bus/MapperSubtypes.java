@@ -1,0 +1,29 @@
+package io.gossipdiscovery.spring.bus;
+
+import com.fasterxml.jackson.databind.DeserializationConfig;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
+import com.fasterxml.jackson.databind.jsontype.NamedType;
+
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.cloud.bus.event.RemoteApplicationEvent;
+
+import java.util.List;
+
+/** Finds the types of events that are registered with the application's mapper of Jackson 2. */
+final class MapperSubtypes {
+    private MapperSubtypes() {}
+
+    static List<Class<?>> find(BeanFactory beans) {
+        // An application may have several mappers, or none.
+        DeserializationConfig config =
+                beans.getBeanProvider(ObjectMapper.class)
+                        .getIfUnique(ObjectMapper::new)
+                        .getDeserializationConfig();
+        AnnotatedClass base =
+                config.introspectClassAnnotations(RemoteApplicationEvent.class).getClassInfo();
+        return config.getSubtypeResolver().collectAndResolveSubtypesByTypeId(config, base).stream()
+                .<Class<?>>map(NamedType::getType)
+                .toList();
+    }
+}

@@ -1,0 +1,47 @@
+package io.gossipdiscovery.spring.internal.loadbalancer;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerRequest;
+import org.springframework.util.ReflectionUtils;
+
+import java.lang.reflect.Field;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+
+/**
+ * The interceptors that follow the load balancer. Spring Framework 6 takes them from an iterator,
+ * so a second attempt would skip them, and would lack a token, for example. It has no API to change
+ * that. If its private fields are not as expected, a request gets no second attempt.
+ */
+final class LaterInterceptors {
+    private LaterInterceptors() {}
+
+    /** Returns what lets the next attempt run the interceptors again, or null if nothing can. */
+    static @Nullable Runnable mark(LoadBalancerRequest<?> call) {
+        try {
+            Object execution = read(read(call, "clientHttpRequestData"), "execution");
+            Field position = field(execution, "iterator");
+            Iterator<?> later = (Iterator<?>) position.get(execution);
+            position.set(execution, later); // if this is not allowed, it fails before any change
+            List<Object> interceptors = new ArrayList<>();
+            later.forEachRemaining(interceptors::add);
+            Runnable rewind =
+                    () -> ReflectionUtils.setField(position, execution, interceptors.iterator());
+            rewind.run();
+            return rewind;
+        } catch (ReflectiveOperationException | RuntimeException e) {
+            return null;
+        }
+    }
+
+    private static Object read(Object owner, String name) throws ReflectiveOperationException {
+        return field(owner, name).get(owner);
+    }
+
+    private static Field field(Object owner, String name) throws NoSuchFieldException {
+        Field field = owner.getClass().getDeclaredField(name);
+        field.setAccessible(true);
+        return field;
+    }
+}

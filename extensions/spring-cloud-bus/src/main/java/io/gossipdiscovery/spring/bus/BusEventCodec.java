@@ -1,0 +1,135 @@
+package io.gossipdiscovery.spring.bus;
+
+import io.gossipdiscovery.internal.common.Printable;
+import io.gossipdiscovery.spring.internal.events.EventJson;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.cloud.bus.ServiceMatcher;
+import org.springframework.cloud.bus.event.AckRemoteApplicationEvent;
+import org.springframework.cloud.bus.event.EnvironmentChangeRemoteApplicationEvent;
+import org.springframework.cloud.bus.event.RemoteApplicationEvent;
+import org.springframework.cloud.bus.event.ShutdownRemoteApplicationEvent;
+import org.springframework.cloud.bus.event.UnknownRemoteApplicationEvent;
+import org.springframework.core.env.Environment;
+
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.databind.exc.InvalidTypeIdException;
+import tools.jackson.databind.json.JsonMapper;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * Writes and reads events as JSON, without the application's Jackson settings. Drops received
+ * events that Spring Cloud Bus must not get, and logs the first one of each kind. Thread-safe.
+ *
+ * <p>Spring Cloud Bus trusts each event, because a broker has a login. Here, every member can send
+ * events. So an event sets properties or stops the application only if the application allows it.
+ */
+final class BusEventCodec {
+    /** Types of events, and the property of Spring Cloud Bus that allows each. */
+    private static final Map<Class<?>, String> SWITCHES =
+            Map.of(
+                    EnvironmentChangeRemoteApplicationEvent.class, "spring.cloud.bus.env.enabled",
+                    ShutdownRemoteApplicationEvent.class, "spring.cloud.bus.shutdown.enabled");
+
+    private static final Logger log = LoggerFactory.getLogger(GossipBusBridge.class);
+
+    private final JsonMapper json;
+    private final ServiceMatcher self;
+
+    /** Read at the start, so that an event that sets properties cannot allow more. */
+    private final Map<Class<?>, String> forbidden = new HashMap<>(SWITCHES);
+
+    private final Set<String> logged = ConcurrentHashMap.newKeySet();
+
+    /**
+     * Creates a codec.
+     *
+     * @param types the types of events that this application may create
+     */
+    BusEventCodec(Collection<Class<?>> types, ServiceMatcher self, Environment environment) {
+        this.self = self;
+        json =
+                EventJson.builder()
+                        .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+                        .addMixIn(RemoteApplicationEvent.class, EventMixins.Event.class)
+                        .addMixIn(
+                                AckRemoteApplicationEvent.class, EventMixins.Acknowledgement.class)
+                        .registerSubtypes(types)
+                        .build();
+        forbidden
+                .values()
+                .removeIf(property -> environment.getProperty(property, Boolean.class, false));
+    }
+
+    byte[] write(RemoteApplicationEvent event) {
+        try {
+            return json.writeValueAsBytes(event);
+        } catch (Exception e) { // checked in Jackson 2
+            throw new IllegalArgumentException("Cannot write JSON: " + e.getMessage(), e);
+        }
+    }
+
+    /** Returns the event, or null if it is dropped. */
+    @Nullable RemoteApplicationEvent read(byte[] payload) {
+        if (!isWellFormed(payload)) {
+            return drop("is not valid");
+        }
+        RemoteApplicationEvent event;
+        try {
+            event = json.readValue(payload, RemoteApplicationEvent.class);
+        } catch (InvalidTypeIdException e) {
+            return new UnknownRemoteApplicationEvent(
+                    new Object(), Printable.of(e.getTypeId()), payload);
+        } catch (Exception e) {
+            return drop("does not fit the class of its type in this application");
+        }
+        for (Map.Entry<Class<?>, String> entry : forbidden.entrySet()) {
+            if (entry.getKey().isInstance(event)) {
+                if (self.isFromSelf(event) || !self.isForSelf(event)) {
+                    return null; // would have no effect here anyway
+                }
+                return drop(
+                        "is of the type "
+                                + entry.getKey().getSimpleName()
+                                + ". To accept it from every member, set "
+                                + entry.getValue()
+                                + " to true");
+            }
+        }
+        return event;
+    }
+
+    /** Checks the fields that all events have, because Spring Cloud Bus logs them unescaped. */
+    private boolean isWellFormed(byte[] payload) {
+        try {
+            return json.readValue(payload, Object.class) instanceof Map<?, ?> event
+                    && (!event.containsKey("timestamp") || event.get("timestamp") instanceof Number)
+                    && Stream.of("id", "originService", "destinationService")
+                            .map(event::get)
+                            .allMatch(BusEventCodec::isPrintable);
+        } catch (Exception e) {
+            return false;
+        }
+    }
+
+    private static boolean isPrintable(@Nullable Object field) {
+        return !(field instanceof String text) || Printable.isPrintable(text);
+    }
+
+    private @Nullable RemoteApplicationEvent drop(String reason) {
+        if (logged.add(reason)) {
+            log.warn(
+                    "Ignored an event of Spring Cloud Bus that {}. Further cases are not logged",
+                    reason);
+        }
+        return null;
+    }
+}

@@ -1,0 +1,79 @@
+package io.gossipdiscovery.spring.bus;
+
+import io.gossipdiscovery.messaging.EventQueue;
+import io.gossipdiscovery.messaging.EventsLost;
+import io.gossipdiscovery.messaging.Messaging;
+import io.gossipdiscovery.messaging.UserEvent;
+import io.gossipdiscovery.model.Subscription;
+import io.gossipdiscovery.spring.node.GossipNode;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.cloud.bus.BusBridge;
+import org.springframework.cloud.bus.event.RemoteApplicationEvent;
+
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Sends the events of Spring Cloud Bus to all members, as JSON, and receives theirs.
+ *
+ * <p>It creates only types that Spring Cloud Bus knows: its own ones, and those that {@code
+ * RemoteApplicationEventScan} finds.
+ */
+final class GossipBusBridge implements BusBridge {
+    private static final Logger log = LoggerFactory.getLogger(GossipBusBridge.class);
+
+    private final @Nullable GossipNode node;
+    private final String destination;
+    private final BusEventCodec codec;
+    private final Consumer<RemoteApplicationEvent> consumer;
+
+    /**
+     * Creates a bridge.
+     *
+     * @param node if null, events stay in this application
+     * @param destination name under which the events travel
+     * @param consumer gets all events, including those of this application
+     */
+    GossipBusBridge(
+            @Nullable GossipNode node,
+            String destination,
+            BusEventCodec codec,
+            Consumer<RemoteApplicationEvent> consumer) {
+        this.node = node;
+        this.destination = destination;
+        this.codec = codec;
+        this.consumer = consumer;
+    }
+
+    @Override
+    public void send(RemoteApplicationEvent event) {
+        if (node != null) {
+            node.discovery().messaging().publish(destination, codec.write(event));
+        }
+    }
+
+    /** Receives the events of all members. They may take long, for example to refresh. */
+    List<Subscription> subscribe(Messaging messaging) {
+        EventQueue queue = messaging.newEventQueue("bus");
+        queue.subscribe(destination, this::receive);
+        queue.onEventsLost(GossipBusBridge::warn);
+        return List.of(queue);
+    }
+
+    private static void warn(EventsLost lost) {
+        log.warn(
+                "This application may have missed events of {}. If they changed the configuration,"
+                        + " call /actuator/busrefresh again",
+                lost.publisher());
+    }
+
+    private void receive(UserEvent received) {
+        RemoteApplicationEvent event = codec.read(received.payload());
+        if (event != null) {
+            consumer.accept(event);
+        }
+    }
+}

@@ -1,0 +1,27 @@
+package io.gossipdiscovery.spring.bus;
+
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.cloud.bus.event.RemoteApplicationEvent;
+
+import tools.jackson.databind.DeserializationConfig;
+import tools.jackson.databind.introspect.AnnotatedClass;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.jsontype.NamedType;
+
+import java.util.List;
+
+/** Finds the types of events that are registered with the application's mapper of Jackson 3. */
+final class MapperSubtypes {
+    private MapperSubtypes() {}
+
+    static List<Class<?>> find(BeanFactory beans) {
+        DeserializationConfig config = beans.getBean(JsonMapper.class).deserializationConfig();
+        AnnotatedClass base =
+                config.classIntrospectorInstance()
+                        .introspectClassAnnotations(
+                                config.constructType(RemoteApplicationEvent.class));
+        return config.getSubtypeResolver().collectAndResolveSubtypesByTypeId(config, base).stream()
+                .<Class<?>>map(NamedType::getType)
+                .toList();
+    }
+}

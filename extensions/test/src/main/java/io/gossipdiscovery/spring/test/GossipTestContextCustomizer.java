@@ -1,0 +1,76 @@
+package io.gossipdiscovery.spring.test;
+
+import io.gossipdiscovery.spring.internal.settings.TestIsolation;
+import io.gossipdiscovery.test.GossipTestCluster;
+import io.gossipdiscovery.test.internal.MemoryCluster;
+import io.gossipdiscovery.test.internal.MemoryNetwork;
+
+import org.springframework.beans.factory.aot.BeanRegistrationAotProcessor;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.MutablePropertySources;
+import org.springframework.test.context.ContextCustomizer;
+import org.springframework.test.context.MergedContextConfiguration;
+
+import java.util.Map;
+
+/** Adds a cluster in memory to a test context, and lets the application's node join it. */
+record GossipTestContextCustomizer(ClusterSpec spec) implements ContextCustomizer {
+    private static final String PREFIX = "gossip.discovery.";
+
+    @Override
+    public void customizeContext(
+            ConfigurableApplicationContext context, MergedContextConfiguration merged) {
+        MutablePropertySources sources = context.getEnvironment().getPropertySources();
+        sources.addFirst(new MapPropertySource("gossipTest", requiredSettings()));
+        sources.addLast(new MapPropertySource("gossipTestDefaults", defaultSettings()));
+        BeanDefinitionRegistry registry = (BeanDefinitionRegistry) context.getBeanFactory();
+        MemoryNetwork network = new MemoryNetwork();
+        add(
+                registry,
+                MemoryNetwork.class,
+                new RootBeanDefinition(MemoryNetwork.class, () -> network));
+        add(
+                registry,
+                OtherNodes.class,
+                new RootBeanDefinition(
+                        OtherNodes.class, () -> new OtherNodes(spec, network, context)));
+        add(
+                registry,
+                GossipTestCluster.class,
+                new RootBeanDefinition(
+                        GossipTestCluster.class,
+                        () -> context.getBean(OtherNodes.class).cluster()));
+    }
+
+    private static void add(
+            BeanDefinitionRegistry registry, Class<?> type, RootBeanDefinition definition) {
+        definition.setRole(BeanDefinition.ROLE_INFRASTRUCTURE);
+        // This customizer also runs with AOT processing, so Spring must not generate this bean.
+        definition.setAttribute(BeanRegistrationAotProcessor.IGNORE_REGISTRATION_ATTRIBUTE, true);
+        registry.registerBeanDefinition(type.getName(), definition);
+    }
+
+    /** Returns settings that replace those of the application: its address, key and seeds. */
+    private Map<String, Object> requiredSettings() {
+        Map<String, Object> settings = TestIsolation.onLoopback();
+        settings.put(PREFIX + "enabled", true);
+        settings.put(PREFIX + "seeds", String.join(",", MemoryCluster.seeds(spec.nodes())));
+        if (spec.nodes() == 0) { // there is no other node to wait for
+            settings.put(PREFIX + "join.required", false);
+            settings.put(PREFIX + "join.timeout", "0s");
+        }
+        return settings;
+    }
+
+    /** Returns settings that make tests faster, unless the application sets them. */
+    private static Map<String, Object> defaultSettings() {
+        return Map.of(
+                PREFIX + "suspicion.minimum", "500ms",
+                PREFIX + "suspicion.maximum-factor", 2,
+                PREFIX + "shutdown.drain", "100ms");
+    }
+}

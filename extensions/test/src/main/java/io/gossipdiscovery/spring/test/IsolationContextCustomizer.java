@@ -1,0 +1,19 @@
+package io.gossipdiscovery.spring.test;
+
+import io.gossipdiscovery.spring.internal.settings.TestIsolation;
+
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.test.context.ContextCustomizer;
+import org.springframework.test.context.MergedContextConfiguration;
+
+/**
+ * Gives each context without {@link GossipTest} its own cluster, unless the application sets one.
+ * All customizers are equal, so that test classes can still share a context.
+ */
+record IsolationContextCustomizer() implements ContextCustomizer {
+    @Override
+    public void customizeContext(
+            ConfigurableApplicationContext context, MergedContextConfiguration merged) {
+        TestIsolation.isolate(context.getEnvironment());
+    }
+}

@@ -1,0 +1,86 @@
+package io.gossipdiscovery.test;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.test.internal.MemoryCluster;
+import io.gossipdiscovery.test.internal.MemoryNetwork;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A cluster for tests. Its nodes run the real protocol in this JVM, without sockets. A test can
+ * register instances, kill and restart nodes, and cut the network. Changes take a moment to spread:
+ * wait for them with {@link #awaitConverged()}.
+ *
+ * <p>Nodes are numbered from 0. The node of the application under test can be part of the cluster,
+ * but has no number. Thread-safe, but tests that change the same cluster must not run in parallel.
+ * A number without a node causes an {@link IndexOutOfBoundsException}. Only this library implements
+ * this interface.
+ */
+public interface GossipTestCluster extends AutoCloseable {
+    /**
+     * Starts a cluster on a new network in memory. Does not wait until the nodes know each other.
+     *
+     * @param config configuration of each node. Its bind address is ignored
+     */
+    static GossipTestCluster start(GossipConfig config, int nodes) {
+        return MemoryCluster.start(
+                new MemoryNetwork(), config, Collections.nCopies(nodes, List.of()), Stream::empty);
+    }
+
+    /** Returns the number of nodes, including stopped ones, without the application's node. */
+    int size();
+
+    /** Returns a node by its number. It may have been stopped. */
+    GossipDiscovery node(int node);
+
+    /** Registers an instance on a node. Replaces an instance with the same service and id. */
+    void register(int node, Instance instance);
+
+    /** Deregisters an instance from all nodes. Returns whether any node had registered it. */
+    boolean deregister(Instance.Key instance);
+
+    /** Stops a node as {@code kill -9} does: other nodes only see that its connections close. */
+    void kill(int node);
+
+    /** Stops a node as a normal shutdown does: it tells other nodes that it leaves. */
+    void leave(int node);
+
+    /** Kills a node if it runs, and starts it with its address and its first instances. */
+    void restart(int node);
+
+    /**
+     * Divides the network: packets between these nodes and all other nodes are lost. The
+     * application belongs to the other nodes. Replaces an earlier partition.
+     */
+    void partition(int... oneSide);
+
+    /** Ends the partition. */
+    void heal();
+
+    /** Waits up to a minute. See {@link #awaitConverged(Duration)}. */
+    void awaitConverged();
+
+    /**
+     * Waits until each running node, including the application's, lists exactly the instances of
+     * the nodes that it can reach, and suspects none of them. A node that can reach no other may
+     * keep its old list; it only has to notice that it is isolated.
+     *
+     * @throws IllegalStateException if this takes longer; the message lists the differences
+     */
+    void awaitConverged(Duration timeout);
+
+    /**
+     * Undoes all changes since the start: ends the partition, restarts stopped nodes and restores
+     * the first instances. Returns when the cluster has converged.
+     */
+    void reset();
+
+    /** Stops all nodes without telling other nodes. */
+    @Override
+    void close();
+}

@@ -1,0 +1,41 @@
+package io.gossipdiscovery.spring.test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.gossipdiscovery.spring.internal.actuator.GossipHealthIndicator;
+import io.gossipdiscovery.test.GossipTestCluster;
+
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
+
+import java.time.Duration;
+
+/** Health of an application that loses the connection to all other nodes. */
+@SpringBootTest(
+        webEnvironment = WebEnvironment.NONE,
+        properties = "gossip.discovery.health.isolated-status=OUT_OF_SERVICE")
+@GossipTest(nodes = 3)
+class IsolatedHealthTest {
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+
+    @Autowired private GossipTestCluster cluster;
+    @Autowired private GossipHealthIndicator indicator;
+
+    @Test
+    void anIsolatedNodeHasTheConfiguredStatus() {
+        assertThat(status()).isEqualTo("UP");
+
+        cluster.partition(0, 1, 2);
+        await().atMost(LIMIT).until(() -> status().equals("OUT_OF_SERVICE"));
+
+        cluster.heal();
+        await().atMost(LIMIT).until(() -> status().equals("UP"));
+    }
+
+    private String status() {
+        return indicator.health().getStatus().getCode();
+    }
+}

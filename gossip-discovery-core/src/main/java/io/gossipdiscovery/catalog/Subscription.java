@@ -1,8 +1,0 @@
-package io.gossipdiscovery.catalog;
-
-/** Handle for removing a registered watcher, subscriber or handler. Thread-safe. */
-public interface Subscription extends AutoCloseable {
-    /** Unregisters the callback. Does not wait for a running call to finish. */
-    @Override
-    void close();
-}

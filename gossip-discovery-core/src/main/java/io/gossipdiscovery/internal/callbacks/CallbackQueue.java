@@ -1,0 +1,73 @@
+package io.gossipdiscovery.internal.callbacks;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Runs callbacks of the application in order, and limits the memory of those that wait. */
+public final class CallbackQueue {
+    /** Memory limit for waiting messages. Above it, new ones are refused. */
+    public static final long MAX_WAITING_BYTES = 16L << 20;
+
+    /** Estimated memory of a waiting message, without its payload. */
+    private static final int MESSAGE_BYTES = 200;
+
+    /** Minimum time between two log lines. Other nodes decide how often a callback runs. */
+    private static final long LOG_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final Logger log = LoggerFactory.getLogger(CallbackQueue.class);
+
+    private final Executor thread;
+    private final AtomicLong waitingBytes = new AtomicLong();
+
+    // Used on the thread of the callbacks.
+    private long loggedNanos = System.nanoTime() - LOG_INTERVAL_NANOS;
+    private long failures;
+
+    /**
+     * Creates an empty queue.
+     *
+     * @param thread runs one task at a time
+     */
+    public CallbackQueue(Executor thread) {
+        this.thread = thread;
+    }
+
+    public boolean isFull() {
+        return waitingBytes.get() > MAX_WAITING_BYTES;
+    }
+
+    public boolean isEmpty() {
+        return waitingBytes.get() == 0;
+    }
+
+    /** Queues a callback, even if the queue is full. */
+    public void add(int payloadBytes, Runnable callback) {
+        long bytes = MESSAGE_BYTES + payloadBytes;
+        thread.execute(
+                () -> {
+                    waitingBytes.addAndGet(-bytes);
+                    runSafely(callback);
+                });
+        waitingBytes.addAndGet(bytes); // afterwards, because execute may fail
+    }
+
+    /** Runs code of the application, and logs its exception. Called by a callback. */
+    public void runSafely(Runnable code) {
+        try {
+            code.run();
+        } catch (Throwable e) { // code of the application may throw anything
+            failures++;
+            if (System.nanoTime() - loggedNanos >= LOG_INTERVAL_NANOS) {
+                loggedNanos = System.nanoTime();
+                log.error(
+                        "The application failed to handle an event or a question ({} failures so far, at most one a second is logged)",
+                        failures,
+                        e);
+            }
+        }
+    }
+}

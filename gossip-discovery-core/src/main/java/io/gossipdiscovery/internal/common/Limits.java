@@ -1,0 +1,109 @@
+package io.gossipdiscovery.internal.common;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Size limits for metadata and messages. A node ignores received metadata that exceeds them. */
+public final class Limits {
+    /**
+     * Maximum length of a service name, instance id, host, version, or name of a label or metadata
+     * entry, in UTF-8 bytes.
+     */
+    public static final int NAME_BYTES = 128;
+
+    /** Maximum length of the value of a label or metadata entry, in UTF-8 bytes. */
+    public static final int VALUE_BYTES = 1024;
+
+    /** Maximum number of metadata entries of an instance, and of labels of a node. */
+    public static final int ENTRIES = 64;
+
+    /** Maximum size of the metadata of an instance, and of the labels of a node, in UTF-8 bytes. */
+    public static final int METADATA_BYTES = 4096;
+
+    /** Maximum number of service instances that one node can register. */
+    public static final int INSTANCES = 256;
+
+    /** Maximum size of everything that a node announces, in bytes. */
+    public static final int NODE_METADATA_BYTES = 64 * 1024;
+
+    /** Maximum payload size of an application event, request or response, in bytes. */
+    public static final int PAYLOAD_BYTES = 64 * 1024;
+
+    private Limits() {}
+
+    /** Returns the number of bytes of a text in UTF-8. */
+    public static int utf8Length(String text) {
+        return text.getBytes(StandardCharsets.UTF_8).length;
+    }
+
+    /** Throws if an application message has an invalid name or too large a payload. */
+    public static void checkMessage(String name, byte[] payload) {
+        checkName("name", name);
+        check("payload of '" + name + "'", payload.length, "bytes", PAYLOAD_BYTES);
+    }
+
+    /**
+     * Validates a name and returns it unchanged. Throws if it is null, blank, too long or contains
+     * control characters or invisible ones.
+     *
+     * @param what describes the name in the error message
+     */
+    public static String checkName(String what, @Nullable String text) {
+        if (text == null || text.isBlank()) {
+            throw new IllegalArgumentException(what + " must not be empty");
+        }
+        return checkPrintable(what, text);
+    }
+
+    /** Checks a short text that may appear in logs, and returns it unchanged. */
+    public static String checkPrintable(String what, String text) {
+        if (!Printable.isPrintable(checkText(what, text, NAME_BYTES))) {
+            throw new IllegalArgumentException(what + " contains an invisible character");
+        }
+        return text;
+    }
+
+    private static String checkText(String what, String text, int maxBytes) {
+        check(what, utf8Length(text), "bytes", maxBytes);
+        for (int i = 0; i < text.length(); i++) {
+            if (Character.isISOControl(text.charAt(i))) {
+                throw new IllegalArgumentException(what + " contains a control character");
+            }
+        }
+        return text;
+    }
+
+    /** Checks the entries against the size limits and returns a sorted, unmodifiable copy. */
+    public static SortedMap<String, String> checkMetadata(
+            String what, Map<String, String> entries) {
+        if (entries.isEmpty()) {
+            return Collections.emptySortedMap();
+        }
+        check(what, entries.size(), "entries", ENTRIES);
+        TreeMap<String, String> copy = new TreeMap<>();
+        int bytes = 0;
+        for (Map.Entry<String, String> entry : entries.entrySet()) {
+            String name = checkName("a name in " + what, entry.getKey());
+            String value = entry.getValue();
+            if (value == null) {
+                throw new IllegalArgumentException(what + " '" + name + "' has no value");
+            }
+            copy.put(name, checkText(what + " '" + name + "'", value, VALUE_BYTES));
+            bytes += utf8Length(name) + utf8Length(value);
+        }
+        check(what, bytes, "bytes", METADATA_BYTES);
+        return Collections.unmodifiableSortedMap(copy);
+    }
+
+    public static void check(String what, int amount, String unit, int maximum) {
+        if (amount > maximum) {
+            throw new IllegalArgumentException(
+                    what + " has " + amount + " " + unit + ", more than the limit of " + maximum);
+        }
+    }
+}

@@ -1,0 +1,153 @@
+package io.gossipdiscovery.internal.encryption;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.util.Base64;
+import java.util.Locale;
+
+import javax.crypto.Mac;
+import javax.crypto.SecretKey;
+import javax.crypto.spec.SecretKeySpec;
+
+/**
+ * One entry in the list of keys: a secret of the cluster, or {@link #PLAIN} for no encryption.
+ *
+ * <p>Each key has a one-byte id, called its mark, that tells the receiver which key encrypted a
+ * packet. The id does not reveal the secret, so it may be logged.
+ */
+public final class EncryptionKey {
+    /**
+     * Stands for "no encryption" in a list of keys, and has id 0. A node accepts unencrypted
+     * packets if its list contains this entry, and sends them if it is the first entry.
+     */
+    public static final EncryptionKey PLAIN = new EncryptionKey(0, new byte[1], null);
+
+    /** Advice for messages. No message contains a key, because logs are stored and shared. */
+    public static final String HOW_TO_CREATE =
+            "This command creates a key: openssl rand -base64 32";
+
+    /** The configuration value that selects {@link #PLAIN} (no encryption). */
+    private static final String PLAIN_TEXT = "plain";
+
+    private static final int SECRET_BYTES = 32;
+
+    /** The text of a read-only key starts with this. No text in base64 does. */
+    private static final String READ_ONLY_PREFIX = "read-";
+
+    private final int mark;
+    private final SecretKey aes;
+
+    /** The key that is derived from this one, or null if this is plain or read-only itself. */
+    private final @Nullable EncryptionKey readOnly;
+
+    private EncryptionKey(int mark, byte[] aes, @Nullable EncryptionKey readOnly) {
+        this.mark = mark;
+        this.aes = new SecretKeySpec(aes, "AES");
+        this.readOnly = readOnly;
+    }
+
+    /** Returns a new random 32-byte secret in base64, for use as {@code security.key}. */
+    public static String generate() {
+        byte[] secret = new byte[SECRET_BYTES];
+        new SecureRandom().nextBytes(secret);
+        return Base64.getEncoder().encodeToString(secret);
+    }
+
+    /**
+     * Reads a key from the settings: 32 bytes in base64, a read-only key, or the word {@code
+     * plain}.
+     *
+     * @param cluster cluster name; the AES key is derived from both the secret and this name
+     * @throws IllegalArgumentException if the text is not a valid key. The message omits the text
+     */
+    public static EncryptionKey parse(String text, String cluster) {
+        if (text.equals(PLAIN_TEXT)) {
+            return PLAIN;
+        }
+        byte[] readOnlySecret = readOnlySecret(text);
+        EncryptionKey readOnly =
+                new EncryptionKey(
+                        mark(readOnlySecret),
+                        derive(readOnlySecret, "queries of " + cluster),
+                        null);
+        if (text.startsWith(READ_ONLY_PREFIX)) {
+            return readOnly;
+        }
+        byte[] secret = decode(text);
+        return new EncryptionKey(mark(secret), derive(secret, "packets of " + cluster), readOnly);
+    }
+
+    /**
+     * Returns the text of the read-only key that belongs to a key. It does not reveal that key.
+     *
+     * @throws IllegalArgumentException if the text is not a valid key, or is {@code plain}
+     */
+    public static String readOnlyText(String text) {
+        return READ_ONLY_PREFIX + Base64.getEncoder().encodeToString(readOnlySecret(text));
+    }
+
+    private static byte[] readOnlySecret(String text) {
+        return text.startsWith(READ_ONLY_PREFIX)
+                ? decode(text.substring(READ_ONLY_PREFIX.length()))
+                : derive(decode(text), "read-only key");
+    }
+
+    private static byte[] decode(String base64) {
+        byte[] secret;
+        try {
+            secret = Base64.getDecoder().decode(base64);
+        } catch (IllegalArgumentException e) {
+            secret = new byte[0];
+        }
+        if (secret.length != SECRET_BYTES) {
+            throw new IllegalArgumentException(
+                    "must be 32 random bytes in base64. " + HOW_TO_CREATE);
+        }
+        return secret;
+    }
+
+    private static int mark(byte[] secret) {
+        return 1 + (derive(secret, "mark")[0] & 0xff) % 255;
+    }
+
+    private static byte[] derive(byte[] secret, String purpose) {
+        try {
+            Mac mac = Mac.getInstance("HmacSHA256");
+            mac.init(new SecretKeySpec(secret, "HmacSHA256"));
+            return mac.doFinal(("gossip-discovery " + purpose).getBytes(StandardCharsets.UTF_8));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("Every JDK has HmacSHA256", e);
+        }
+    }
+
+    public int mark() {
+        return mark;
+    }
+
+    /** Returns whether nodes accept this key only for the queries of a reader. */
+    public boolean isReadOnly() {
+        return this != PLAIN && readOnly == null;
+    }
+
+    /** Returns the read-only key that belongs to this one, or this key if it has none. */
+    EncryptionKey readOnly() {
+        return readOnly == null ? this : readOnly;
+    }
+
+    SecretKey aes() {
+        return aes;
+    }
+
+    /** Returns the key's one-byte id in hex, or {@code plain}. Never includes the secret. */
+    @Override
+    public String toString() {
+        return text(mark);
+    }
+
+    static String text(int mark) {
+        return mark == 0 ? PLAIN_TEXT : String.format(Locale.ROOT, "%02x", mark);
+    }
+}

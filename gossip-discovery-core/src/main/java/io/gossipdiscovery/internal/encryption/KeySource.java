@@ -1,0 +1,191 @@
+package io.gossipdiscovery.internal.encryption;
+
+import io.gossipdiscovery.config.BindConfig;
+import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.config.SecurityConfig;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.List;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/** Reads the keys of a node from its settings, or from a file that may change. */
+public final class KeySource {
+    private static final Logger log = LoggerFactory.getLogger(KeySource.class);
+
+    /** Interval for polling the key file for changes. */
+    private static final long INTERVAL_SECONDS = 1;
+
+    private final SecurityConfig config;
+    private final String cluster;
+    private final BindConfig bind;
+    private List<String> latest = List.of();
+    private String problem = "";
+
+    public KeySource(GossipConfig config) {
+        this.config = config.security();
+        this.cluster = config.cluster();
+        this.bind = config.bind();
+    }
+
+    /**
+     * Reads the keys of a node.
+     *
+     * @throws IllegalArgumentException if a key is invalid or read-only, or if the setting or file
+     *     is empty
+     */
+    public KeyRing read() {
+        KeyRing keys = parse();
+        if (keys.keys().stream().anyMatch(EncryptionKey::isReadOnly)) {
+            throw new IllegalArgumentException(
+                    "A key in "
+                            + place()
+                            + " is a read-only key, with which no application can join. Replace it"
+                            + " with the key of the cluster");
+        }
+        return keys;
+    }
+
+    /**
+     * Reads the keys of a client that does not join. Either all are read-only or none, so that a
+     * client with the key of the cluster believes nobody who has only a read-only key.
+     *
+     * @throws IllegalArgumentException if a key is invalid, or if the setting or file is empty
+     */
+    public KeyRing readForClient() {
+        KeyRing keys = parse();
+        if (keys.keys().stream().map(EncryptionKey::isReadOnly).distinct().count() > 1) {
+            throw new IllegalArgumentException(
+                    "There are read-only keys and other entries in "
+                            + place()
+                            + ". Keep only one kind");
+        }
+        return keys;
+    }
+
+    /**
+     * Returns the text of the read-only key for each key.
+     *
+     * @throws IllegalArgumentException as {@link #readForClient}
+     */
+    public List<String> readOnlyTexts() {
+        readForClient();
+        return latest.stream()
+                .map(String::strip)
+                .filter(text -> !text.isEmpty())
+                .filter(text -> EncryptionKey.parse(text, cluster) != EncryptionKey.PLAIN)
+                .map(EncryptionKey::readOnlyText)
+                .distinct()
+                .toList();
+    }
+
+    private KeyRing parse() {
+        latest = texts();
+        KeyRing keys;
+        try {
+            keys = KeyRing.parse(latest, cluster);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("Each key in " + place() + " " + e.getMessage(), e);
+        }
+        if (config.hasKey() && latest.stream().allMatch(String::isBlank)) {
+            throw new IllegalArgumentException(
+                    "There is no key in " + place() + ". Write one into it");
+        }
+        return keys;
+    }
+
+    /**
+     * Warns if the node is not protected, and reloads the cipher's keys when the key file changes.
+     * An invalid file is logged and ignored.
+     */
+    public void watch(ScheduledExecutorService executor, PacketCipher cipher) {
+        if (isUnprotected(cipher.keys())) {
+            warnAboutPlain();
+        }
+        if (!config.keyFile().isBlank()) {
+            warnIfAllCanRead();
+            executor.scheduleWithFixedDelay(
+                    () -> update(cipher), INTERVAL_SECONDS, INTERVAL_SECONDS, TimeUnit.SECONDS);
+        }
+    }
+
+    void update(PacketCipher cipher) {
+        try {
+            if (!texts().equals(latest)) {
+                KeyRing keys = read();
+                boolean wasClosed = !cipher.keys().acceptsPlain();
+                cipher.setKeys(keys);
+                log.info("Read new keys: {}. Encrypts with the first, accepts all", keys.keys());
+                if (isUnprotected(keys) || wasClosed && keys.acceptsPlain()) {
+                    warnAboutPlain();
+                }
+            }
+            problem = "";
+        } catch (OutOfMemoryError e) { // would end the polling for good
+            latest = List.of();
+        } catch (IllegalArgumentException e) {
+            String message = String.valueOf(e.getMessage());
+            if (!problem.equals(message)) {
+                problem = message;
+                log.warn("This node keeps its old keys. {}", problem);
+            }
+        }
+    }
+
+    /** Returns whether, with these keys, other machines can send packets without knowing a key. */
+    public boolean isUnprotected(KeyRing keys) {
+        return keys.acceptsPlain() && !bind.isLoopback();
+    }
+
+    private void warnAboutPlain() {
+        log.warn(
+                "This node accepts packets that are not encrypted. Everybody who reaches its port at {} can redirect calls. {}",
+                bind.address(),
+                config.hasKey()
+                        ? "As soon as all nodes encrypt, remove 'plain' from " + place()
+                        : "Set security.key on all nodes");
+    }
+
+    private void warnIfAllCanRead() {
+        try {
+            if (Files.getPosixFilePermissions(Path.of(config.keyFile()))
+                    .contains(PosixFilePermission.OTHERS_READ)) {
+                log.warn(
+                        "All users of this machine may read the file in security.key-file. Use chmod o-r, or defaultMode on Kubernetes");
+            }
+        } catch (IOException | UnsupportedOperationException e) {
+            log.debug(
+                    "Cannot read the permissions of the key file: {}",
+                    e.getClass().getSimpleName());
+        }
+    }
+
+    private List<String> texts() {
+        if (config.keyFile().isBlank()) {
+            return config.keys();
+        }
+        try {
+            return Files.readAllLines(Path.of(config.keyFile()));
+        } catch (IOException | InvalidPathException e) {
+            // Leaves out the exception, which contains the name of the file. That may be a key by
+            // mistake.
+            throw new IllegalArgumentException(
+                    "Cannot read "
+                            + place()
+                            + " ("
+                            + e.getClass().getSimpleName()
+                            + "). Create it, or correct its name");
+        }
+    }
+
+    private String place() {
+        return config.keyFile().isBlank() ? "security.key" : "the file in security.key-file";
+    }
+}

@@ -1,0 +1,91 @@
+package io.gossipdiscovery.internal.encryption;
+
+import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.swim.message.WireFormat;
+
+import java.nio.ByteBuffer;
+import java.time.InstantSource;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+
+/**
+ * Creates the nonces of outgoing packets: a random session id and a packet counter. Not
+ * thread-safe.
+ *
+ * <p>AES-GCM is safe only if no nonce is used twice (NIST SP 800-38D §8). If a process is copied
+ * with its memory, both copies have the same session. So new sessions start whenever the clocks
+ * show that the process may have been restored from a snapshot.
+ */
+final class Nonces {
+    static final int BYTES = 12;
+
+    /** If the two clocks move apart by more than this between two packets, new sessions start. */
+    private static final long MAX_DRIFT_MILLIS = 100;
+
+    /**
+     * If a node has sent no UDP packet for this long, new sessions start. A node that has peers
+     * sends one in each probe interval. Read-only clients use only TCP, and keep their session.
+     */
+    private static final long MAX_SILENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    private final RandomGenerator random;
+    private final InstantSource wallClock;
+    private final LongSupplier nanoClock;
+
+    // Separate, so that a slow TCP packet is not mistaken for a replay after many newer UDP
+    // packets.
+    private final Session udp = new Session();
+    private final Session tcp = new Session();
+
+    /** The wall clock minus the monotonic clock, at the last packet. */
+    private long offsetMillis;
+
+    private long lastUdpNanos;
+
+    Nonces(RandomGenerator random, InstantSource wallClock, LongSupplier nanoClock) {
+        this.random = random;
+        this.wallClock = wallClock;
+        this.nanoClock = nanoClock;
+        offsetMillis = offsetMillis(nanoClock.getAsLong());
+    }
+
+    byte[] next(TransportKind transport) {
+        long nowNanos = nanoClock.getAsLong();
+        long offset = offsetMillis(nowNanos);
+        boolean wasSilent = udp.counter != 0 && nowNanos - lastUdpNanos > MAX_SILENCE_NANOS;
+        if (wasSilent || Math.abs(offset - offsetMillis) > MAX_DRIFT_MILLIS) {
+            udp.counter = 0;
+            tcp.counter = 0;
+        }
+        offsetMillis = offset;
+        if (transport == TransportKind.TCP) {
+            return tcp.next(nowNanos);
+        }
+        lastUdpNanos = nowNanos;
+        return udp.next(nowNanos);
+    }
+
+    private long offsetMillis(long nowNanos) {
+        return wallClock.millis() - TimeUnit.NANOSECONDS.toMillis(nowNanos);
+    }
+
+    private final class Session {
+        private long id;
+
+        /**
+         * Number of the next packet. At 0, which includes an overflow, the session gets a new id.
+         */
+        private int counter;
+
+        private byte[] next(long nowNanos) {
+            if (counter == 0) {
+                // Includes the time, because a copy has the same state of the random generator.
+                id =
+                        random.nextLong()
+                                ^ WireFormat.mix(WireFormat.mix(nowNanos) ^ wallClock.millis());
+            }
+            return ByteBuffer.allocate(BYTES).putLong(id).putInt(counter++).array();
+        }
+    }
+}

@@ -1,0 +1,259 @@
+package io.gossipdiscovery.internal.encryption;
+
+import io.gossipdiscovery.internal.common.LruMap;
+import io.gossipdiscovery.internal.swim.message.InvalidPacketException;
+import io.gossipdiscovery.internal.swim.message.PacketPrefix;
+import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.swim.message.WireFormat;
+import io.gossipdiscovery.model.Address;
+
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.util.Collections;
+import java.util.Map;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+
+import javax.crypto.Cipher;
+import javax.crypto.spec.GCMParameterSpec;
+
+/**
+ * Encrypts and decrypts the packets of one node with AES-256-GCM. Accepts each packet only once.
+ *
+ * <pre>
+ * "GS" | key id (1 byte) | other keys (1) | session (8) | counter (4) | ciphertext | tag (12)
+ * </pre>
+ *
+ * <p>The byte for the other keys is {@link KeyRing#otherMarks}. During a key rotation, the two
+ * bytes show whether the sender has the same list of keys as the receiver.
+ *
+ * <p>This format is the same in all wire versions. The versions are part of the ciphertext, so
+ * nobody without the key can change them.
+ *
+ * <p>Session and counter are the nonce, see {@link Nonces}.
+ *
+ * <p>A restart clears the record of received packets, but the protocol rejects packets addressed to
+ * the previous process. Not thread-safe, except where noted.
+ */
+public final class PacketCipher {
+    /** Number of bytes that encryption adds to a packet. */
+    public static final int ADDED_BYTES = 14;
+
+    /** The letters "GS", with which each encrypted packet starts. */
+    static final short MAGIC = 0x4753;
+
+    private static final int HEADER_BYTES = 16;
+    private static final int KEY_AT = 2;
+    private static final int OTHER_KEYS_AT = 3;
+    private static final int NONCE_AT = 4;
+    private static final int NONCE_BYTES = Nonces.BYTES;
+    private static final int TAG_BYTES = 12;
+
+    /**
+     * Maximum number of remembered senders. Beyond it, the one that was silent longest is
+     * forgotten, and replays of its old packets are no longer detected.
+     */
+    private static final int MAX_SENDERS = 1 << 17;
+
+    private final PacketPrefix prefix;
+    private final Nonces nonces;
+
+    /** Packet numbers already received, by the sender's session id. Used to reject replays. */
+    private final Map<Long, ReplayWindow> sessions;
+
+    /** For each peer, the two bytes about its list of keys from its latest packet. */
+    private final Map<Address, Integer> peerKeys;
+
+    private final Cipher encryption = cipher();
+    private final Cipher decryption = cipher();
+
+    private volatile KeyRing keys;
+
+    /**
+     * Creates a cipher for one node.
+     *
+     * @param random source of nonces; must be unpredictable, except in simulations
+     */
+    public PacketCipher(String cluster, KeyRing keys, RandomGenerator random) {
+        this(cluster, keys, random, InstantSource.system(), System::nanoTime);
+    }
+
+    /**
+     * Creates a cipher with other clocks, for a simulation.
+     *
+     * @param nanoClock a monotonic clock
+     */
+    public PacketCipher(
+            String cluster,
+            KeyRing keys,
+            RandomGenerator random,
+            InstantSource wallClock,
+            LongSupplier nanoClock) {
+        this(
+                new PacketPrefix(cluster),
+                keys,
+                new Nonces(random, wallClock, nanoClock),
+                MAX_SENDERS);
+    }
+
+    private PacketCipher(PacketPrefix prefix, KeyRing keys, Nonces nonces, int maxSenders) {
+        this.prefix = prefix;
+        this.keys = keys;
+        this.nonces = nonces;
+        sessions = new LruMap<>(maxSenders);
+        peerKeys = Collections.synchronizedMap(new LruMap<>(maxSenders));
+    }
+
+    /** Returns a cipher for the same cluster that shares no state with this one. */
+    PacketCipher separate(KeyRing keys, int maxSenders) {
+        Nonces own = new Nonces(new SecureRandom(), InstantSource.system(), System::nanoTime);
+        return new PacketCipher(prefix, keys, own, maxSenders);
+    }
+
+    /** Returns the current keys. Thread-safe. */
+    public KeyRing keys() {
+        return keys;
+    }
+
+    /** Replaces the keys. Thread-safe. */
+    public void setKeys(KeyRing keys) {
+        this.keys = keys;
+    }
+
+    /**
+     * Returns whether the latest encrypted packet of a peer shows the same keys as this node has.
+     * False if no such packet has arrived. Thread-safe.
+     */
+    public boolean hasSameKeys(Address node) {
+        KeyRing own = keys;
+        return peerKeys.getOrDefault(node, -1)
+                == (own.first().mark() << Byte.SIZE | own.otherMarks());
+    }
+
+    /** Encrypts a packet, or returns it unchanged if this node is set to send plaintext. */
+    public ByteBuffer encrypt(TransportKind transport, ByteBuffer packet) {
+        KeyRing own = keys;
+        EncryptionKey key = own.first();
+        if (key == EncryptionKey.PLAIN) {
+            return packet;
+        }
+        int length = packet.remaining() - PacketPrefix.BYTES;
+        byte[] encrypted = new byte[HEADER_BYTES + length + TAG_BYTES];
+        ByteBuffer.wrap(encrypted)
+                .putShort(MAGIC)
+                .put((byte) key.mark())
+                .put((byte) own.otherMarks())
+                .put(nonces.next(transport));
+        packet.get(packet.position() + PacketPrefix.BYTES, encrypted, HEADER_BYTES, length);
+        try {
+            init(encryption, Cipher.ENCRYPT_MODE, key, transport, encrypted);
+            encryption.doFinal(encrypted, HEADER_BYTES, length, encrypted, HEADER_BYTES);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("Cannot encrypt a packet", e);
+        }
+        return ByteBuffer.wrap(encrypted);
+    }
+
+    /**
+     * Decrypts a packet. If plaintext is allowed, an unencrypted packet is returned unchanged.
+     *
+     * @throws InvalidPacketException if the packet must be ignored
+     */
+    public ByteBuffer decrypt(TransportKind transport, ByteBuffer packet) {
+        if (!startsWith(packet, MAGIC)) {
+            if (startsWith(packet, WireFormat.MAGIC) && !keys.acceptsPlain()) {
+                throw new InvalidPacketException(Rejection.NOT_ENCRYPTED);
+            }
+            return packet; // the packet reader rejects packets from other programs
+        }
+        if (packet.remaining() <= HEADER_BYTES + TAG_BYTES) {
+            throw new InvalidPacketException(Rejection.TRUNCATED);
+        }
+        byte[] encrypted = new byte[packet.remaining()];
+        packet.get(packet.position(), encrypted);
+        ByteBuffer nonce = ByteBuffer.wrap(encrypted, NONCE_AT, NONCE_BYTES);
+        long session = nonce.getLong();
+        long number = Integer.toUnsignedLong(nonce.getInt());
+        ReplayWindow arrived = sessions.get(session);
+        if (arrived != null && arrived.contains(number)) {
+            throw new InvalidPacketException(Rejection.REPEATED);
+        }
+        ByteBuffer decrypted = prefix.restore(decrypt(transport, encrypted));
+        if (arrived == null) {
+            arrived = new ReplayWindow(PacketPrefix.sender(decrypted));
+            sessions.put(session, arrived);
+        }
+        arrived.add(number);
+        peerKeys.put(arrived.sender, ByteBuffer.wrap(encrypted).getShort(KEY_AT) & 0xffff);
+        return decrypted;
+    }
+
+    /**
+     * Builds the reply to a packet that this node cannot decrypt. The reply carries only the id of
+     * this node's key, so that the sender can log the key mismatch.
+     */
+    public ByteBuffer refusal() {
+        return ByteBuffer.allocate(NONCE_AT)
+                .putShort(MAGIC)
+                .put((byte) keys.first().mark())
+                .put((byte) 0)
+                .flip();
+    }
+
+    /** Returns whether the packet is a peer's notice that it cannot decrypt this node's packets. */
+    public static boolean isRefusal(ByteBuffer packet) {
+        return packet.remaining() == NONCE_AT && startsWith(packet, MAGIC);
+    }
+
+    /** Returns the id of the key that encrypted the packet, or 0 for an unencrypted packet. */
+    public static int keyMark(ByteBuffer packet) {
+        return packet.remaining() >= NONCE_AT && startsWith(packet, MAGIC)
+                ? packet.get(packet.position() + KEY_AT) & 0xff
+                : 0;
+    }
+
+    private byte[] decrypt(TransportKind transport, byte[] encrypted) {
+        Rejection reason = Rejection.UNKNOWN_KEY;
+        for (EncryptionKey key : keys.keys()) {
+            if (key.mark() == (encrypted[KEY_AT] & 0xff)) {
+                try {
+                    init(decryption, Cipher.DECRYPT_MODE, key, transport, encrypted);
+                    int length = encrypted.length - HEADER_BYTES;
+                    byte[] packet = new byte[PacketPrefix.BYTES + length - TAG_BYTES];
+                    decryption.doFinal(encrypted, HEADER_BYTES, length, packet, PacketPrefix.BYTES);
+                    return packet;
+                } catch (GeneralSecurityException e) {
+                    reason = Rejection.CORRUPT; // another key with this mark may still work
+                }
+            }
+        }
+        throw new InvalidPacketException(reason);
+    }
+
+    /** Initializes AES-GCM, with the header's key ids and the transport kind as associated data. */
+    private static void init(
+            Cipher cipher, int mode, EncryptionKey key, TransportKind transport, byte[] packet)
+            throws GeneralSecurityException {
+        cipher.init(
+                mode,
+                key.aes(),
+                new GCMParameterSpec(TAG_BYTES * Byte.SIZE, packet, NONCE_AT, NONCE_BYTES));
+        cipher.updateAAD(
+                new byte[] {packet[KEY_AT], packet[OTHER_KEYS_AT], (byte) transport.ordinal()});
+    }
+
+    private static boolean startsWith(ByteBuffer packet, short magic) {
+        return packet.remaining() >= Short.BYTES && packet.getShort(packet.position()) == magic;
+    }
+
+    private static Cipher cipher() {
+        try {
+            return Cipher.getInstance("AES/GCM/NoPadding");
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("Every JDK has AES/GCM/NoPadding", e);
+        }
+    }
+}

@@ -1,0 +1,112 @@
+package io.gossipdiscovery.internal.encryption;
+
+import io.gossipdiscovery.internal.swim.message.InvalidPacketException;
+import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.TransportKind;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/**
+ * Answers the queries that are encrypted with a {@linkplain EncryptionKey#readOnly read-only key}.
+ * A node uses these keys nowhere else. Not thread-safe.
+ *
+ * <p>It has a cipher of its own. Session ids are visible on the network, so with a shared cipher a
+ * reader could use up the packet numbers of a member, or change what is known about its keys.
+ */
+public final class ReadOnlyQueries {
+    /** Maximum number of remembered readers. Beyond it, a recorded query is answered once more. */
+    private static final int MAX_READERS = 4096;
+
+    /**
+     * Limit for all answers together. Beyond it, queries get no answer, so that readers cannot keep
+     * the event loop from replying to probes.
+     */
+    private static final long BYTES_PER_SECOND = 4 << 20;
+
+    /** The bytes of this time can be sent at once. */
+    private static final long BURST_NANOS = TimeUnit.SECONDS.toNanos(4);
+
+    /** A shorter answer counts with this size, because it takes time, too. */
+    private static final long MIN_ANSWER_BYTES = 16 << 10;
+
+    private final PacketCipher members;
+
+    /** Null until the first query, because most nodes never get one. */
+    private @Nullable PacketCipher readers;
+
+    /** When the answers so far are within the limit again. */
+    private long paidNanos;
+
+    /**
+     * Accepts the read-only key of each key that the node has at the time of a query.
+     *
+     * @param members the cipher for packets between nodes. Only its keys are used
+     */
+    public ReadOnlyQueries(PacketCipher members, long nowNanos) {
+        this.members = members;
+        paidNanos = nowNanos;
+    }
+
+    /**
+     * Returns the answer, encrypted with the key of the query. Returns null if the query is not
+     * encrypted with a read-only key of this node.
+     *
+     * @param answerer gets the decrypted query, and must change nothing
+     * @throws InvalidPacketException if the query is repeated, or if there are too many
+     */
+    public @Nullable List<ByteBuffer> answer(
+            ByteBuffer query, long nowNanos, Function<ByteBuffer, List<ByteBuffer>> answerer) {
+        for (EncryptionKey key : members.keys().keys()) {
+            if (key == EncryptionKey.PLAIN
+                    || key.readOnly().mark() != PacketCipher.keyMark(query)) {
+                continue;
+            }
+            PacketCipher cipher = cipherWith(key.readOnly());
+            ByteBuffer decrypted = decrypt(cipher, query);
+            if (decrypted != null) {
+                return withinLimit(decrypted, nowNanos, answerer).stream()
+                        .map(packet -> cipher.encrypt(TransportKind.TCP, packet))
+                        .toList();
+            }
+        }
+        return null;
+    }
+
+    private PacketCipher cipherWith(EncryptionKey key) {
+        KeyRing keys = new KeyRing(List.of(key));
+        if (readers == null) {
+            readers = members.separate(keys, MAX_READERS);
+        }
+        readers.setKeys(keys);
+        return readers;
+    }
+
+    private static @Nullable ByteBuffer decrypt(PacketCipher cipher, ByteBuffer query) {
+        try {
+            return cipher.decrypt(TransportKind.TCP, query);
+        } catch (InvalidPacketException e) {
+            if (e.reason() == Rejection.REPEATED) {
+                throw e;
+            }
+            return null; // another key may have the same mark
+        }
+    }
+
+    private List<ByteBuffer> withinLimit(
+            ByteBuffer query, long nowNanos, Function<ByteBuffer, List<ByteBuffer>> answerer) {
+        long debtNanos = Math.max(0, paidNanos - nowNanos);
+        if (debtNanos >= BURST_NANOS) {
+            throw new InvalidPacketException(Rejection.CAPACITY);
+        }
+        List<ByteBuffer> answer = answerer.apply(query);
+        long bytes =
+                Math.max(MIN_ANSWER_BYTES, answer.stream().mapToLong(ByteBuffer::remaining).sum());
+        paidNanos = nowNanos + debtNanos + TimeUnit.SECONDS.toNanos(bytes) / BYTES_PER_SECOND;
+        return answer;
+    }
+}

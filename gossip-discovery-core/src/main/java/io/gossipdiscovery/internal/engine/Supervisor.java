@@ -1,0 +1,197 @@
+package io.gossipdiscovery.internal.engine;
+
+import io.gossipdiscovery.internal.swim.runtime.Timers;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Replaces the {@link Engine} of a node after a fatal error, and notices if it makes no progress.
+ * Thread-safe.
+ *
+ * <p>The usual fatal error is an {@link OutOfMemoryError} that the application survives. No thread
+ * can be started then, so the supervisor has one from the beginning.
+ */
+public final class Supervisor {
+    /** Time between two checks for progress. A fatal error is noticed at once. */
+    private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /**
+     * The engine is stuck if this many checks in a row find the same overdue timer. One is too few,
+     * because the whole process may have been paused.
+     */
+    static final int CHECKS_UNTIL_STUCK = 3;
+
+    /** Time before each attempt to start a new engine. */
+    private static final long RESTART_MILLIS = 1_000;
+
+    /** Maximum time that {@link #close} waits for a running restart. */
+    private static final long CLOSE_MILLIS = 2_000;
+
+    private static final Logger log = LoggerFactory.getLogger(Supervisor.class);
+
+    /**
+     * The node. Called on the thread of the supervisor. After an exception, all calls are repeated.
+     */
+    public interface Owner {
+        /**
+         * Gives up the work that waited for the failed engine. Then creates and starts a new one.
+         */
+        Engine replace(Engine failed);
+
+        /** Passes the state of the node to the new engine, which takes commands now. */
+        void replaced();
+    }
+
+    private final Owner owner;
+    private final Thread thread = new Thread(this::supervise);
+    private volatile Engine engine;
+    private volatile boolean isClosed;
+    private volatile int overdueChecks;
+    private long overdueNanos;
+    private boolean hasLoggedFailure;
+    private boolean hasLoggedFailedRestart;
+
+    public Supervisor(Engine first, Owner owner) {
+        this.engine = first;
+        this.owner = owner;
+    }
+
+    /** Starts the first engine and its supervision. */
+    public void start() {
+        thread.setName("gossip-supervisor-" + engine.transport().port());
+        thread.setDaemon(true);
+        engine.eventLoop().setSupervisor(thread);
+        engine.start();
+        thread.start();
+    }
+
+    /** Returns the current engine, which may have failed. */
+    public Engine engine() {
+        return engine;
+    }
+
+    /** Queues a command. Returns false if it is ignored, because the engine has failed or ended. */
+    public boolean command(Engine.Command command) {
+        return engine.command(command);
+    }
+
+    /** Returns why the engine does not work now, or empty if it makes progress. */
+    public Optional<String> failure() {
+        Throwable error = engine.eventLoop().fatalError();
+        if (error != null) {
+            return Optional.of("The node has failed, and is trying to start again: " + error);
+        }
+        return overdueChecks >= CHECKS_UNTIL_STUCK
+                ? Optional.of("The thread of the node is stuck, or gets no CPU time")
+                : Optional.empty();
+    }
+
+    private void supervise() {
+        while (!isClosed) {
+            try {
+                if (engine.eventLoop().fatalError() == null) {
+                    LockSupport.parkNanos(CHECK_NANOS);
+                    Thread.interrupted(); // otherwise, the thread could never park again
+                    checkProgress();
+                } else {
+                    restart();
+                }
+            } catch (Throwable e) { // memory may still be short
+                logFailedRestart(e);
+            }
+        }
+    }
+
+    synchronized void checkProgress() {
+        long dueNanos = engine.dueNanos();
+        boolean isOverdue = dueNanos != Timers.NO_DEADLINE && System.nanoTime() - dueNanos > 0;
+        boolean wasStuck = overdueChecks >= CHECKS_UNTIL_STUCK;
+        overdueChecks = !isOverdue ? 0 : dueNanos == overdueNanos ? overdueChecks + 1 : 1;
+        overdueNanos = dueNanos;
+        if (overdueChecks == CHECKS_UNTIL_STUCK) {
+            log.error(
+                    "This node has made no progress for 10 s. It learns of no changes, and other nodes avoid it. Its thread is at {}",
+                    engine.eventLoop().stackTrace());
+        } else if (wasStuck && overdueChecks < CHECKS_UNTIL_STUCK) {
+            log.info("This node makes progress again");
+        }
+    }
+
+    private void restart() throws InterruptedException {
+        if (!pause()) {
+            return;
+        }
+        Engine failed = engine;
+        failed.transport().close();
+        if (!failed.eventLoop().closeAfterFailure()) {
+            throw new IllegalStateException("Its old thread does not end");
+        }
+        if (!hasLoggedFailure) {
+            log.error(
+                    "This node has failed. It keeps the instances that it knows, and starts again",
+                    failed.eventLoop().fatalError());
+            hasLoggedFailure = true;
+        }
+        Engine next = owner.replace(failed);
+        next.eventLoop().setSupervisor(thread);
+        overdueChecks = 0;
+        engine = next;
+        try {
+            owner.replaced();
+        } catch (RuntimeException | Error e) {
+            next.eventLoop().failedFatally(e);
+            throw e;
+        } finally {
+            if (isClosed) {
+                next.close();
+            }
+        }
+        hasLoggedFailure = false;
+        hasLoggedFailedRestart = false;
+        log.warn(
+                "This node has started again, and its instances get calls again. If the error has also ended threads of the application, restart the application");
+    }
+
+    /** Waits before a restart. Returns false if this supervisor is closed. Needs no memory. */
+    private boolean pause() {
+        long endNanos = System.nanoTime() + RESTART_MILLIS * 1_000_000;
+        while (!isClosed && endNanos - System.nanoTime() > 0) {
+            Thread.interrupted();
+            LockSupport.parkNanos(endNanos - System.nanoTime());
+        }
+        return !isClosed;
+    }
+
+    private void logFailedRestart(Throwable cause) {
+        try {
+            if (!hasLoggedFailedRestart && !isClosed && engine.eventLoop().fatalError() != null) {
+                log.error(
+                        "This node has failed and cannot start again. It learns of no changes, and gets no calls. It tries again each second",
+                        cause);
+                hasLoggedFailedRestart = true;
+            }
+        } catch (Throwable e) {
+            // the next attempt logs it
+        }
+    }
+
+    /** Ends the supervision and closes the engine. */
+    public void close() {
+        isClosed = true;
+        LockSupport.unpark(thread);
+        Engine last = engine;
+        last.close();
+        try {
+            if (!last.eventLoop().isCurrentThread()) {
+                thread.join(CLOSE_MILLIS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

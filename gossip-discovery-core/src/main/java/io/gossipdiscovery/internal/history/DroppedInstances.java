@@ -1,0 +1,56 @@
+package io.gossipdiscovery.internal.history;
+
+import io.gossipdiscovery.internal.swim.runtime.SwimListener;
+import io.gossipdiscovery.model.NodeId;
+
+import org.slf4j.Logger;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Logs once why this node ignores an instance of a member. Event loop only. */
+public final class DroppedInstances implements SwimListener {
+    /**
+     * Maximum number of warnings. Beyond it, cases are only counted until {@link #PAUSE} is over.
+     */
+    private static final int MAX_WARNINGS = 100;
+
+    private static final Duration PAUSE = Duration.ofHours(1);
+
+    private final Logger log;
+    private final Consumer<Runnable> writer;
+    private final InstantSource clock;
+    private final Set<String> logged = new HashSet<>();
+    private Instant lastWarning = Instant.EPOCH;
+
+    /**
+     * Creates a listener that writes to the given logger.
+     *
+     * @param writer runs logging tasks off the event loop, because logging may block
+     */
+    public DroppedInstances(Logger log, Consumer<Runnable> writer, InstantSource clock) {
+        this.log = log;
+        this.writer = writer;
+        this.clock = clock;
+    }
+
+    @Override
+    public void instanceDropped(NodeId owner, String reason) {
+        if (logged.size() == MAX_WARNINGS && clock.instant().isAfter(lastWarning.plus(PAUSE))) {
+            logged.clear();
+        }
+        if (logged.size() < MAX_WARNINGS && logged.add(owner.address() + " " + reason)) {
+            lastWarning = clock.instant();
+            writer.accept(
+                    () ->
+                            log.warn(
+                                    "Ignored a part of what node {} announces: {}. Correct its registration",
+                                    owner.address(),
+                                    reason));
+        }
+    }
+}

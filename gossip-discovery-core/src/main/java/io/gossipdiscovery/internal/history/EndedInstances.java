@@ -1,0 +1,264 @@
+package io.gossipdiscovery.internal.history;
+
+import io.gossipdiscovery.diagnostics.EndedInstance;
+import io.gossipdiscovery.diagnostics.EndedInstance.Cause;
+import io.gossipdiscovery.diagnostics.Explanation.Status;
+import io.gossipdiscovery.internal.swim.message.Message;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.FailureEvidence;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.model.NodeId;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Remembers the instances that ended in the last hour, also after their members are forgotten or
+ * replaced. Guarded by the lock of {@link History}.
+ */
+final class EndedInstances {
+    /**
+     * Maximum number of instances. At the limit, the service with the most instances loses its
+     * oldest. So a large rollout does not remove the last trace of another service.
+     */
+    static final int MAX_INSTANCES = Message.Ended.MAX_INSTANCES;
+
+    /** If a node leaves this soon after it removed an instance, both belong to one stop. */
+    private static final Duration ONE_STOP = Duration.ofMinutes(1);
+
+    /** The live members, each as it was when it last had metadata. */
+    private final Map<Address, Member> running = new HashMap<>();
+
+    /** The instances of {@link #running} that this node has not seen UP. No set is empty. */
+    private final Map<Address, Set<Instance.Key>> neverUp = new HashMap<>();
+
+    /** The running members of which this node has not heard since it began to join again. */
+    private final Set<Address> unconfirmed = new HashSet<>();
+
+    /** In the order in which this node learned of them. */
+    private final List<EndedInstance> ended = new ArrayList<>();
+
+    /** The number of entries in {@link #ended}, by {@link Instance.Key#service}. */
+    private final Map<String, Integer> counts = new HashMap<>();
+
+    /** Returns the instances that ended in the last hour and do not run again, oldest first. */
+    List<EndedInstance> list(Instant now) {
+        expire(now);
+        if (ended.isEmpty()) {
+            return List.of();
+        }
+        // A new process may register the instance before the old one is declared dead.
+        Set<Identity> live = new HashSet<>();
+        running.values().forEach(member -> live.addAll(identities(member)));
+        return ended.stream()
+                .filter(it -> !live.contains(Identity.of(it.instance())))
+                .sorted(Comparator.comparing(EndedInstance::at))
+                .toList();
+    }
+
+    /** Records the instances that have ended with this change of a member. */
+    void changed(@Nullable Member before, Member after, Status status, Instant now) {
+        Address address = after.id().address();
+        unconfirmed.remove(address);
+        Member last = running.get(address);
+        if (last != null && !last.id().equals(after.id())) {
+            end(last.id(), last.instances(), Cause.REPLACED, now, null);
+            forget(address);
+            last = null;
+        }
+        if (after.status().isLive()) {
+            if (after.metadata().isPresent()) {
+                announced(last, after, now);
+            }
+            return;
+        }
+        boolean isRecorded =
+                before != null
+                        && before.id().equals(after.id())
+                        && before.status() == after.status()
+                        && before.metadata().equals(after.metadata());
+        if (!isRecorded) {
+            stopped(last != null && after.metadata().isEmpty() ? last : after, after, status, now);
+        }
+        forget(address);
+    }
+
+    private void forget(Address address) {
+        running.remove(address);
+        neverUp.remove(address);
+    }
+
+    private void announced(@Nullable Member last, Member after, Instant now) {
+        running.put(after.id().address(), after);
+        if (last != null && last.metadata().equals(after.metadata())) {
+            return;
+        }
+        // Only an instance that is UP ends the record of another process.
+        Set<Identity> all = identities(after);
+        Set<Identity> up =
+                identities(after.instances().stream().filter(EndedInstances::isUp).toList());
+        removeIf(
+                it ->
+                        (it.node().equals(after.id()) ? all : up)
+                                .contains(Identity.of(it.instance())));
+        if (last != null) {
+            Set<Instance.Key> kept = new HashSet<>();
+            after.instances().forEach(instance -> kept.add(instance.key()));
+            List<Instance> removed =
+                    last.instances().stream().filter(it -> !kept.contains(it.key())).toList();
+            end(after.id(), removed, Cause.DEREGISTERED, now, null);
+        }
+        updateNeverUp(last, after);
+    }
+
+    private void updateNeverUp(@Nullable Member last, Member after) {
+        Set<Instance.Key> keys = new HashSet<>();
+        after.instances().stream().filter(it -> !isUp(it)).forEach(it -> keys.add(it.key()));
+        if (last != null) {
+            last.instances().stream()
+                    .filter(it -> wasUp(last.id(), it))
+                    .forEach(it -> keys.remove(it.key()));
+        }
+        if (keys.isEmpty()) {
+            neverUp.remove(after.id().address());
+        } else {
+            neverUp.put(after.id().address(), keys);
+        }
+    }
+
+    private boolean wasUp(NodeId node, Instance instance) {
+        return !neverUp.getOrDefault(node.address(), Set.of()).contains(instance.key());
+    }
+
+    private static boolean isUp(Instance instance) {
+        return instance.status() == InstanceStatus.UP;
+    }
+
+    private void stopped(Member described, Member after, Status status, Instant now) {
+        NodeId node = after.id();
+        if (after.status() == MemberStatus.DEAD) {
+            Instant at = Objects.requireNonNullElse(status.deadAt(), now);
+            end(node, described.instances(), Cause.DIED, at, status.evidence());
+            return;
+        }
+        Instant stopBegan = now.minus(ONE_STOP);
+        ended.replaceAll(
+                it ->
+                        it.node().equals(node) && it.at().isAfter(stopBegan)
+                                ? new EndedInstance(node, it.instance(), Cause.LEFT, it.at(), null)
+                                : it);
+        end(node, described.instances(), Cause.LEFT, now, null);
+    }
+
+    /** Ends the instances of the members that this node has not found again after a long pause. */
+    void rejoinChanged(boolean isRejoining, Instant now) {
+        if (isRejoining) {
+            unconfirmed.addAll(running.keySet());
+            return;
+        }
+        for (Address address : unconfirmed) {
+            Member member = running.get(address);
+            if (member != null) {
+                end(member.id(), member.instances(), Cause.UNKNOWN, now, null);
+                forget(address);
+            }
+        }
+        unconfirmed.clear();
+    }
+
+    private void end(
+            NodeId node,
+            List<Instance> instances,
+            Cause cause,
+            Instant at,
+            @Nullable FailureEvidence evidence) {
+        if (instances.isEmpty()) {
+            return;
+        }
+        expire(at);
+        List<EndedInstance> added =
+                instances.stream()
+                        .map(it -> new EndedInstance(node, it, cause, at, evidence))
+                        .filter(it -> !isFailedRestart(it))
+                        .toList();
+        remove(identities(added.stream().map(EndedInstance::instance).toList()));
+        for (EndedInstance it : added) {
+            ended.add(it);
+            counts.merge(service(it), 1, Integer::sum);
+            if (ended.size() > MAX_INSTANCES) {
+                removeOneOfLargestService();
+            }
+        }
+    }
+
+    /** As the latest end of its service, such a stop would make a crash look repaired. */
+    private boolean isFailedRestart(EndedInstance end) {
+        return !end.isCrash()
+                && !wasUp(end.node(), end.instance())
+                && ended.stream().anyMatch(it -> it.isCrash() && service(it).equals(service(end)));
+    }
+
+    private void removeOneOfLargestService() {
+        Integer most = Collections.max(counts.values());
+        for (int i = 0; i < ended.size(); i++) {
+            if (most.equals(counts.get(service(ended.get(i))))) {
+                uncount(ended.remove(i));
+                return;
+            }
+        }
+    }
+
+    private void expire(Instant now) {
+        Instant first = now.minus(History.REMEMBERED);
+        removeIf(it -> it.at().isBefore(first));
+    }
+
+    private void remove(Set<Identity> instances) {
+        removeIf(it -> instances.contains(Identity.of(it.instance())));
+    }
+
+    private void removeIf(Predicate<EndedInstance> isRemoved) {
+        ended.stream().filter(isRemoved).forEach(this::uncount);
+        ended.removeIf(isRemoved);
+    }
+
+    private void uncount(EndedInstance removed) {
+        counts.computeIfPresent(service(removed), (name, count) -> count == 1 ? null : count - 1);
+    }
+
+    private static String service(EndedInstance ended) {
+        return ended.instance().key().service();
+    }
+
+    private static Set<Identity> identities(Member member) {
+        return identities(member.instances());
+    }
+
+    private static Set<Identity> identities(List<Instance> instances) {
+        Set<Identity> identities = new HashSet<>();
+        instances.forEach(instance -> identities.add(Identity.of(instance)));
+        return identities;
+    }
+
+    /** What stays equal if an instance runs again. An id alone is unique only within its node. */
+    private record Identity(Instance.Key key, String host, int port) {
+        static Identity of(Instance instance) {
+            return new Identity(instance.key(), instance.host(), instance.port());
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package io.gossipdiscovery.internal.history;
+
+import io.gossipdiscovery.internal.common.LruMap;
+import io.gossipdiscovery.internal.swim.message.WireVersions;
+import io.gossipdiscovery.internal.swim.runtime.SwimListener;
+import io.gossipdiscovery.model.Address;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/** Logs each peer once that has no wire version in common with this node. Thread-safe. */
+public final class VersionConflicts implements SwimListener {
+    /**
+     * Maximum number of warnings in a {@link #PERIOD}. Further peers wait for a later period. In a
+     * cluster without a key, any sender can cause a warning.
+     */
+    static final int MAX_WARNINGS = 16;
+
+    static final Duration PERIOD = Duration.ofMinutes(10);
+
+    /** A conflict explains a seed for this long after its last packet. */
+    private static final Duration CURRENT = Duration.ofMinutes(1);
+
+    /** Maximum number of peers to remember. A forgotten one can be logged again. */
+    private static final int MAX_PEERS = 1024;
+
+    private final Consumer<String> warn;
+    private final LongSupplier nanoClock;
+    private final Map<Address, Conflict> conflicts = new LruMap<>(MAX_PEERS);
+    private long periodStartNanos;
+    private int warnings;
+
+    public VersionConflicts(Consumer<String> warn, LongSupplier nanoClock) {
+        this.warn = warn;
+        this.nanoClock = nanoClock;
+        this.periodStartNanos = nanoClock.getAsLong();
+    }
+
+    @Override
+    public synchronized void versionsConflict(
+            Address from, Address peer, WireVersions own, WireVersions theirs) {
+        long now = nanoClock.getAsLong();
+        if (now - periodStartNanos >= PERIOD.toNanos()) {
+            periodStartNanos = now;
+            warnings = 0;
+        }
+        Conflict last = conflicts.get(peer);
+        boolean wasLogged = last != null && last.isLogged && last.theirs.equals(theirs);
+        boolean mustLog = !wasLogged && warnings < MAX_WARNINGS;
+        Conflict conflict = new Conflict(from, own, theirs, now, wasLogged || mustLog);
+        conflicts.put(peer, conflict);
+        if (mustLog) {
+            warnings++;
+            warn.accept("Cannot exchange packets with " + peer + ": " + conflict.text());
+        }
+    }
+
+    /** Returns why the node at an address cannot be understood, or null if no conflict is known. */
+    public synchronized @Nullable String about(Address address) {
+        for (Map.Entry<Address, Conflict> entry : conflicts.entrySet()) {
+            Conflict conflict = entry.getValue();
+            if ((entry.getKey().equals(address) || conflict.from.equals(address))
+                    && nanoClock.getAsLong() - conflict.nanos < CURRENT.toNanos()) {
+                return conflict.text();
+            }
+        }
+        return null;
+    }
+
+    private record Conflict(
+            Address from, WireVersions own, WireVersions theirs, long nanos, boolean isLogged) {
+        String text() {
+            return own.explainConflict(theirs, "this node");
+        }
+    }
+}

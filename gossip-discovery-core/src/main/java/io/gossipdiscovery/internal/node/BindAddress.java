@@ -1,0 +1,179 @@
+package io.gossipdiscovery.internal.node;
+
+import static io.gossipdiscovery.config.StartFailedException.Reason.BAD_ADDRESS;
+import static io.gossipdiscovery.config.StartFailedException.Reason.NOT_SECURED;
+import static io.gossipdiscovery.config.StartFailedException.Reason.PORT_TAKEN;
+
+import io.gossipdiscovery.config.BindConfig;
+import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.config.SecurityConfig;
+import io.gossipdiscovery.config.SecurityMode;
+import io.gossipdiscovery.config.StartFailedException;
+import io.gossipdiscovery.internal.encryption.EncryptionKey;
+import io.gossipdiscovery.internal.metrics.Counters;
+import io.gossipdiscovery.internal.transport.EventLoopThread;
+import io.gossipdiscovery.internal.transport.Transport;
+import io.gossipdiscovery.model.Address;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.channels.DatagramChannel;
+import java.nio.channels.ServerSocketChannel;
+
+/** Validates a node's bind address and advertised address, and opens its port. */
+final class BindAddress {
+
+    private final BindConfig bind;
+    private final Address address;
+    private final Address advertised;
+
+    /**
+     * Reads the address from the configuration.
+     *
+     * @throws StartFailedException if the address is invalid, or if it is not a loopback address
+     *     and the required encryption key is missing
+     */
+    BindAddress(GossipConfig config) {
+        bind = config.bind();
+        address = literal("bind.address", bind.address());
+        advertised =
+                bind.advertisedAddress().isBlank()
+                        ? address
+                        : literal("advertise.address", bind.advertisedAddress());
+        if (advertised.isWildcard() || advertised.inet().isMulticastAddress()) {
+            throw failure(
+                    BAD_ADDRESS,
+                    null,
+                    "Other nodes cannot reach %s: set advertise.address to an IP address of this"
+                            + " machine",
+                    advertised.host());
+        }
+        SecurityConfig security = config.security();
+        if (!bind.isLoopback() && !security.hasKey() && security.mode() == SecurityMode.AUTO) {
+            throw failure(
+                    NOT_SECURED,
+                    null,
+                    "%s can be reached from other machines, but this node has no key. Set"
+                            + " security.key to the key of the cluster."
+                            + " Or set bind.address to 127.0.0.1. Or, if the network is protected"
+                            + " otherwise, set security.mode to none. %s",
+                    address.isLoopback() ? advertised.host() : address.host(),
+                    EncryptionKey.HOW_TO_CREATE);
+        }
+    }
+
+    /** Opens the event loop of a new node. Its selector needs file descriptors, as ports do. */
+    static EventLoopThread openEventLoop() {
+        try {
+            return EventLoopThread.open(new Counters());
+        } catch (IllegalStateException e) {
+            if (e.getCause() != null && e.getCause().getCause() instanceof IOException cause) {
+                throw noSockets(cause);
+            }
+            throw e;
+        }
+    }
+
+    /** Opens the first port in the configured range that is free for both UDP and TCP. */
+    Transport bind(Network network, EventLoopThread eventLoop) {
+        for (int port = bind.firstPort(); ; port++) {
+            try {
+                return network.bind(eventLoop, address.inet(), port);
+            } catch (IOException e) {
+                if (port == 0 || port == bind.lastPort()) {
+                    throw notBound(e);
+                }
+            }
+        }
+    }
+
+    /** Opens the port that this node had before. If that fails, opens one as at the start. */
+    Transport bindAgain(Network network, EventLoopThread eventLoop, int port) {
+        try {
+            return network.bind(eventLoop, address.inet(), port);
+        } catch (IOException e) {
+            return bind(network, eventLoop);
+        }
+    }
+
+    /** Returns the address that other nodes use. */
+    Address advertised(int boundPort) {
+        return advertised.withPort(bind.advertisedPort() != 0 ? bind.advertisedPort() : boundPort);
+    }
+
+    /**
+     * Returns whether this node should try to reach {@code other} from its bind address. That is
+     * the case if both have the same IP version, or if the bind address is a wildcard.
+     */
+    boolean reaches(Address other) {
+        return address.isWildcard() || other.isV4() == address.isV4();
+    }
+
+    /**
+     * Finds out why no port could be opened. Binds a test socket, because the text of a bind error
+     * depends on the system language.
+     */
+    private StartFailedException notBound(IOException cause) {
+        try {
+            DatagramChannel udp = DatagramChannel.open();
+            try (udp) {
+                ServerSocketChannel.open().close();
+            }
+        } catch (IOException e) {
+            return noSockets(e);
+        }
+        try (ServerSocket test = new ServerSocket()) {
+            test.bind(new InetSocketAddress(address.inet(), 0));
+        } catch (IOException e) {
+            return failure(
+                    BAD_ADDRESS,
+                    e,
+                    "bind.address %s is not an address of this machine (%s): set bind.address to"
+                            + " one that is. If other nodes reach this one at another address, set"
+                            + " advertise.address",
+                    bind.address(),
+                    e.getMessage());
+        }
+        boolean isOne = bind.firstPort() == bind.lastPort();
+        return failure(
+                PORT_TAKEN,
+                cause,
+                "bind.port %s is not free at %s for both TCP and UDP (%s): set bind.port to a free"
+                        + " port, or to 0 for any",
+                isOne ? bind.firstPort() : bind.firstPort() + " to " + bind.lastPort(),
+                bind.address(),
+                cause.getMessage());
+    }
+
+    private static Address literal(String property, String text) {
+        try {
+            return Address.of(text, 1);
+        } catch (IllegalArgumentException e) {
+            throw failure(
+                    BAD_ADDRESS,
+                    e,
+                    "%s must be an IP address such as 10.0.0.7, but is '%s'",
+                    property,
+                    text);
+        }
+    }
+
+    private static StartFailedException failure(
+            StartFailedException.Reason reason,
+            @Nullable Throwable cause,
+            String format,
+            @Nullable Object... arguments) {
+        return new StartFailedException(reason, String.format(format, arguments), cause);
+    }
+
+    private static StartFailedException noSockets(IOException cause) {
+        return failure(
+                StartFailedException.Reason.NO_SOCKETS,
+                cause,
+                "This process cannot open more sockets (%s): raise its limit of open files",
+                cause.getMessage());
+    }
+}

@@ -1,0 +1,189 @@
+package io.gossipdiscovery.internal.node;
+
+import io.gossipdiscovery.internal.callbacks.CallbackQueue;
+import io.gossipdiscovery.internal.callbacks.SubscriberQueue;
+import io.gossipdiscovery.internal.common.Limits;
+import io.gossipdiscovery.internal.swim.message.Message;
+import io.gossipdiscovery.internal.swim.runtime.SwimListener;
+import io.gossipdiscovery.messaging.Answers;
+import io.gossipdiscovery.messaging.EventsLost;
+import io.gossipdiscovery.messaging.UserEvent;
+import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.model.Subscription;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Passes events, questions and answers from the event loop to the threads of the application. */
+final class MessageHandlers implements SwimListener {
+    /**
+     * Maximum number of questions that wait for answers. At the limit, further ones are refused.
+     */
+    static final int MAX_OPEN_QUESTIONS = 64;
+
+    /**
+     * Maximum number of questions that are open, or whose answers the application is still
+     * handling. At the limit, further ones are refused.
+     */
+    private static final int MAX_UNFINISHED_QUESTIONS = 2 * MAX_OPEN_QUESTIONS;
+
+    private static final Logger log = LoggerFactory.getLogger(Node.class);
+
+    private record Handler(Function<byte[], byte @Nullable []> function, CallbackQueue queue) {}
+
+    private final Threads threads;
+    private final BiConsumer<NodeId, Message.Answer> sender;
+    private final CallbackQueue questionQueue;
+    private final List<SubscriberQueue> eventQueues = new CopyOnWriteArrayList<>();
+    private final Map<String, Handler> handlers = new ConcurrentHashMap<>();
+    private final Map<Long, OpenQuestion> openQuestions = new ConcurrentHashMap<>();
+    private final AtomicInteger unfinishedQuestions = new AtomicInteger();
+
+    /**
+     * Creates a dispatcher with no subscribers or handlers.
+     *
+     * @param sender sends an answer to the node that asked
+     */
+    MessageHandlers(Threads threads, BiConsumer<NodeId, Message.Answer> sender) {
+        this.threads = threads;
+        this.sender = sender;
+        questionQueue = new CallbackQueue(threads.questions());
+    }
+
+    /** Returns the queues that get events. Thread-safe and mutable. */
+    List<SubscriberQueue> eventQueues() {
+        return eventQueues;
+    }
+
+    @Override
+    public void eventReceived(UserEvent event) {
+        eventQueues.forEach(queue -> queue.eventReceived(event));
+    }
+
+    @Override
+    public void eventsLost(EventsLost lost) {
+        eventQueues.forEach(queue -> queue.eventsLost(lost));
+    }
+
+    /** Registers a handler of the application. */
+    Subscription answer(String name, Function<byte[], byte @Nullable []> function) {
+        Handler handler = new Handler(function, questionQueue);
+        handlers.put(name, handler);
+        return () -> handlers.remove(name, handler);
+    }
+
+    /** Registers a handler of the node itself, which does not wait for those of the application. */
+    void answerInBackground(String name, Function<byte[], byte @Nullable []> function) {
+        handlers.put(name, new Handler(function, new CallbackQueue(threads.background())));
+    }
+
+    /** Queues the handler. If its queue is full, the asker lists this node as missing. */
+    @Override
+    public void questionReceived(NodeId asker, Message.Question question) {
+        Handler handler = handlers.get(question.name());
+        if (handler == null) {
+            sender.accept(asker, new Message.Answer(question.sequence(), null));
+        } else if (!handler.queue.isFull()) {
+            handler.queue.add(question.payload().length, () -> answer(asker, question, handler));
+        }
+    }
+
+    private void answer(NodeId asker, Message.Question question, Handler handler) {
+        byte[] payload = handler.function.apply(question.payload());
+        if (payload != null) {
+            Limits.checkMessage(question.name(), payload);
+        }
+        sender.accept(asker, new Message.Answer(question.sequence(), payload));
+    }
+
+    /**
+     * Prepares to receive the answers to a question of this node. The future completes when the
+     * protocol calls {@link #questionEnded}.
+     *
+     * @param onAnswer called for each answer when it arrives
+     * @throws IllegalStateException if there are too many questions
+     */
+    synchronized CompletableFuture<Answers> expectAnswers(
+            long sequence, BiConsumer<NodeId, byte[]> onAnswer) {
+        if (openQuestions.size() >= MAX_OPEN_QUESTIONS) {
+            throw new IllegalStateException(
+                    "More than " + MAX_OPEN_QUESTIONS + " questions wait for answers");
+        }
+        if (unfinishedQuestions.get() >= MAX_UNFINISHED_QUESTIONS) {
+            throw new IllegalStateException(
+                    "The application is still handling the answers to earlier questions");
+        }
+        OpenQuestion question = new OpenQuestion(onAnswer);
+        openQuestions.put(sequence, question);
+        unfinishedQuestions.incrementAndGet();
+        return question.result;
+    }
+
+    @Override
+    public void answerReceived(long sequence, NodeId member, byte @Nullable [] payload) {
+        OpenQuestion question = openQuestions.get(sequence);
+        if (question != null && payload != null) {
+            question.answers.put(member, payload);
+            question.callbacks =
+                    question.callbacks.thenRunAsync(
+                            () -> question.pass(member, payload), threads.futures());
+        }
+    }
+
+    @Override
+    public void questionEnded(long sequence, List<NodeId> missing) {
+        end(sequence, question -> question.result.complete(new Answers(question.answers, missing)));
+    }
+
+    /** Cancels the future of a question that will never end otherwise. */
+    void cancel(long sequence) {
+        end(sequence, question -> question.result.cancel(false));
+    }
+
+    void cancelAll() {
+        openQuestions.keySet().forEach(this::cancel);
+    }
+
+    private void end(long sequence, Consumer<OpenQuestion> completion) {
+        OpenQuestion question = openQuestions.remove(sequence);
+        if (question != null) {
+            CompletableFuture.runAsync(() -> completion.accept(question), threads.futures())
+                    .runAfterBoth(question.callbacks, unfinishedQuestions::decrementAndGet);
+        }
+    }
+
+    /** A question of this node that is waiting for answers. */
+    private static final class OpenQuestion {
+        private final BiConsumer<NodeId, byte[]> onAnswer;
+        private final Map<NodeId, byte[]> answers = new LinkedHashMap<>();
+        private final CompletableFuture<Answers> result = new CompletableFuture<>();
+
+        /** Completes when {@link #onAnswer} has handled all answers so far. */
+        private volatile CompletableFuture<Void> callbacks =
+                CompletableFuture.completedFuture(null);
+
+        private OpenQuestion(BiConsumer<NodeId, byte[]> onAnswer) {
+            this.onAnswer = onAnswer;
+        }
+
+        private void pass(NodeId member, byte[] payload) {
+            try {
+                onAnswer.accept(member, payload);
+            } catch (Throwable e) { // code of the application may throw anything
+                log.error("The application failed to handle an answer", e);
+            }
+        }
+    }
+}

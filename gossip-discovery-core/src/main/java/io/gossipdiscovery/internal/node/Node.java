@@ -1,0 +1,396 @@
+package io.gossipdiscovery.internal.node;
+
+import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.diagnostics.EncryptionStatus;
+import io.gossipdiscovery.diagnostics.SettingsComparison;
+import io.gossipdiscovery.internal.encryption.EncryptionKey;
+import io.gossipdiscovery.internal.encryption.KeyRing;
+import io.gossipdiscovery.internal.encryption.KeySource;
+import io.gossipdiscovery.internal.encryption.KeyWarnings;
+import io.gossipdiscovery.internal.encryption.PacketCipher;
+import io.gossipdiscovery.internal.engine.Engine;
+import io.gossipdiscovery.internal.engine.Supervisor;
+import io.gossipdiscovery.internal.history.DroppedInstances;
+import io.gossipdiscovery.internal.history.History;
+import io.gossipdiscovery.internal.history.HistoryLog;
+import io.gossipdiscovery.internal.metrics.Counters;
+import io.gossipdiscovery.internal.seeds.Seeds;
+import io.gossipdiscovery.internal.swim.NodeMemory;
+import io.gossipdiscovery.internal.swim.Swim;
+import io.gossipdiscovery.internal.swim.message.Message;
+import io.gossipdiscovery.internal.swim.runtime.SwimListener;
+import io.gossipdiscovery.internal.transport.EncryptedTransport;
+import io.gossipdiscovery.internal.transport.EventLoopThread;
+import io.gossipdiscovery.internal.transport.ProtocolDriver;
+import io.gossipdiscovery.internal.transport.Transport;
+import io.gossipdiscovery.messaging.EventsLost;
+import io.gossipdiscovery.messaging.Messaging;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.model.Visibility;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Wires together the components of a node, and starts and stops them in order. Thread-safe.
+ *
+ * <p>If {@link #close} is already in progress, a second call waits for it to finish. Calls from the
+ * node's own threads do not wait.
+ */
+final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener {
+    private static final Logger log = LoggerFactory.getLogger(Node.class);
+
+    /** Wall clock for the start time in the node's id and for history timestamps. */
+    private static final InstantSource CLOCK = Clock.tickMillis(ZoneOffset.UTC);
+
+    private static final Duration MAX_GRACE = Duration.ofDays(1);
+
+    /** Part of the grace time that is kept for the leave message, at most half of it. */
+    private static final long LEAVE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    /**
+     * Maximum time to wait for the event loop to start, or for another thread to close the node.
+     */
+    private static final long WAIT_SECONDS = 5;
+
+    private final GossipConfig config;
+    private final BindAddress bind;
+    private final Network network;
+    private final SecureRandom random = new SecureRandom();
+    private final KeySource keySource;
+    private final PacketCipher cipher;
+    private final KeyWarnings keyWarnings;
+    private final Threads threads;
+    private final NodeState view;
+    private final History history;
+    private final Warnings warnings;
+    private final PeerSearch peerSearch;
+    private final List<SwimListener> listeners = new ArrayList<>();
+    private final Supervisor supervisor;
+    private final LocalServices services;
+    private final Waits waits;
+    private final MessageHandlers messageHandlers;
+    private final NodeMessaging messaging;
+    private final Map<String, String> addedSettings = new ConcurrentSkipListMap<>();
+
+    private final AtomicBoolean isLeaving = new AtomicBoolean();
+    private final AtomicBoolean isClosing = new AtomicBoolean();
+    private final CompletableFuture<Void> started = new CompletableFuture<>();
+    private final CompletableFuture<Void> joined = new CompletableFuture<>();
+    private final CompletableFuture<Void> leaveSent = new CompletableFuture<>();
+    private final CompletableFuture<Void> closed = new CompletableFuture<>();
+
+    /** Whether a failed engine had events that were not confirmed. Used by the supervisor. */
+    private boolean hasLostEvents;
+
+    private Node(
+            GossipConfig config,
+            Seeds seeds,
+            Network network,
+            BindAddress bind,
+            EventLoopThread eventLoop,
+            List<SwimListener> listeners) {
+        this.config = config;
+        this.network = network;
+        this.bind = bind;
+        Transport transport = bind.bind(network, eventLoop);
+        NodeId self = newId(transport);
+        threads = new Threads(transport.port());
+        keySource = new KeySource(config);
+        cipher = new PacketCipher(config.cluster(), keySource.read(), random);
+        keyWarnings = new KeyWarnings(log, threads::log);
+        view = new NodeState(self, threads, network);
+        history =
+                new History(
+                        self,
+                        CLOCK,
+                        eventLoop.counters()::bytes,
+                        new HistoryLog(log, threads::log));
+        warnings = new Warnings(view, threads, !seeds.answers().isEmpty());
+        peerSearch = new PeerSearch(config, seeds, view, threads, keyWarnings);
+        supervisor = new Supervisor(newEngine(self, eventLoop, transport), this);
+        messageHandlers = new MessageHandlers(threads, this::answer);
+        services = new LocalServices(config.labels(), supervisor, this::isActive);
+        waits = new Waits(supervisor, threads.futures());
+        messaging = new NodeMessaging(supervisor, view, threads, messageHandlers, this::isActive);
+        this.listeners.addAll(
+                List.of(counters(), view, history, warnings, messageHandlers, waits, this));
+        this.listeners.add(new DroppedInstances(log, threads::log, CLOCK));
+        this.listeners.add(peerSearch.versionConflicts());
+        this.listeners.addAll(listeners);
+    }
+
+    public static Node start(
+            GossipConfig config, Seeds seeds, Network network, List<SwimListener> listeners) {
+        BindAddress bind = new BindAddress(config);
+        EventLoopThread eventLoop = BindAddress.openEventLoop();
+        try {
+            Node node = new Node(config, seeds, network, bind, eventLoop, listeners);
+            node.begin();
+            return node;
+        } catch (RuntimeException | Error e) {
+            eventLoop.close();
+            throw e;
+        }
+    }
+
+    private void begin() {
+        messageHandlers.answerInBackground(
+                SelfDescription.QUESTION, question -> SelfDescription.answer(this));
+        supervisor.start();
+        await(started);
+        peerSearch.start(supervisor.engine().eventLoop(), this::seedsFound);
+        keySource.watch(threads.background(), cipher);
+        log.info("Node {} started in cluster '{}'", view.self().address(), config.cluster());
+    }
+
+    private void seedsFound(List<Address> found) {
+        List<Address> reachable = found.stream().filter(bind::reaches).toList();
+        supervisor.command((swim, now) -> swim.setSeeds(now, reachable));
+    }
+
+    private NodeId newId(Transport transport) {
+        return NodeId.of(bind.advertised(transport.port()), CLOCK.instant(), random.nextInt());
+    }
+
+    private Engine newEngine(NodeId self, EventLoopThread eventLoop, Transport transport) {
+        eventLoop.rename("gossip-" + transport.port());
+        eventLoop.firstFailure().thenAcceptAsync(Warnings::logFailure, threads::log);
+        Transport encrypted = new EncryptedTransport(transport, cipher, keyWarnings);
+        return new Engine(config, self, eventLoop, encrypted, listeners, this);
+    }
+
+    @Override
+    public Engine replace(Engine failed) {
+        hasLostEvents |= messaging.hasUnconfirmedEvents();
+        messaging.reset();
+        waits.cancelAll();
+        EventLoopThread eventLoop = EventLoopThread.open(counters());
+        try {
+            Transport transport = bind.bindAgain(network, eventLoop, failed.transport().port());
+            Engine next = newEngine(newId(transport), eventLoop, transport);
+            next.startAfter(view.members(), hasLostEvents);
+            return next;
+        } catch (RuntimeException | Error e) {
+            eventLoop.close();
+            throw e;
+        }
+    }
+
+    @Override
+    public void replaced() {
+        services.publishAgain();
+        peerSearch.start(supervisor.engine().eventLoop(), this::seedsFound);
+        messageHandlers.eventsLost(new EventsLost(view.self(), 0, 0));
+    }
+
+    public GossipConfig config() {
+        return config;
+    }
+
+    public NodeState view() {
+        return view;
+    }
+
+    public Executor watcherThread() {
+        return threads.watchers();
+    }
+
+    public LocalServices services() {
+        return services;
+    }
+
+    public Messaging messaging() {
+        return messaging;
+    }
+
+    /** Adds a value that {@link #compareSettings} compares, such as the version of Spring Boot. */
+    void addSetting(String name, String value) {
+        addedSettings.put(name, value);
+    }
+
+    Map<String, String> addedSettings() {
+        return addedSettings;
+    }
+
+    public CompletableFuture<SettingsComparison> compareSettings(Duration timeout) {
+        return messaging
+                .ask(SelfDescription.QUESTION, new byte[0], timeout)
+                .thenApply(SelfDescription::compare);
+    }
+
+    private void answer(NodeId asker, Message.Answer answer) {
+        supervisor.command((swim, now) -> swim.answer(now, asker, answer));
+    }
+
+    public Counters counters() {
+        return supervisor.engine().eventLoop().counters();
+    }
+
+    public Duration cpuTime() {
+        return supervisor.engine().eventLoop().cpuTime();
+    }
+
+    public History history() {
+        return history;
+    }
+
+    public List<String> explainSeeds() {
+        return peerSearch.explain();
+    }
+
+    public EncryptionStatus encryption() {
+        KeyRing ring = cipher.keys();
+        List<EncryptionKey> keys = ring.keys();
+        boolean hasKey = !keys.equals(List.of(EncryptionKey.PLAIN));
+        List<Address> withoutLastKey =
+                view.members().stream()
+                        .filter(member -> hasKey && member.status().isLive())
+                        .map(member -> member.id().address())
+                        .filter(address -> !address.equals(view.self().address()))
+                        .filter(address -> !cipher.hasSameKeys(address))
+                        .toList();
+        return new EncryptionStatus(
+                keys.stream().map(EncryptionKey::toString).toList(),
+                withoutLastKey,
+                keySource.isUnprotected(ring));
+    }
+
+    public boolean isUnreached() {
+        return warnings.isUnreached();
+    }
+
+    public boolean isRunning() {
+        return !isClosing.get();
+    }
+
+    public Optional<String> failure() {
+        return supervisor.failure();
+    }
+
+    public CompletableFuture<Void> joined() {
+        // The asynchronous stage keeps callbacks of the application off the event loop.
+        return joined.isDone() ? joined.copy() : joined.thenRunAsync(() -> {}, threads.futures());
+    }
+
+    /** Returns whether this node is running and has not begun to leave the cluster. */
+    private boolean isActive() {
+        return isRunning() && !isLeaving.get();
+    }
+
+    public void reportUnreachable(NodeId owner, String host, int port) {
+        supervisor.command((swim, now) -> swim.sendUnreachable(now, owner, host, port));
+    }
+
+    public List<Instance> unreachableInstances() {
+        return warnings.unreachableInstances();
+    }
+
+    public void checkNow(Address address) {
+        supervisor.command((swim, now) -> swim.checkNow(now, address));
+    }
+
+    public CompletableFuture<Visibility> awaitVisible(double fraction, Duration timeout) {
+        return waits.begin(fraction, timeout);
+    }
+
+    public CompletableFuture<Void> leave(Duration grace) {
+        if (isRunning() && isLeaving.compareAndSet(false, true)) {
+            long graceNanos = (grace.compareTo(MAX_GRACE) < 0 ? grace : MAX_GRACE).toNanos();
+            long waitNanos = Math.max(graceNanos / 2, graceNanos - LEAVE_NANOS);
+            if (!supervisor.command((swim, now) -> swim.leave(now, waitNanos))) {
+                leaveSent.complete(null);
+            }
+            threads.background()
+                    .schedule(() -> leaveSent.complete(null), graceNanos, TimeUnit.NANOSECONDS);
+            leaveSent.thenRun(() -> threads.runInNewThread(this::close));
+        }
+        return closed.copy();
+    }
+
+    public void close() {
+        if (!isClosing.compareAndSet(false, true)) {
+            if (!threads.isCurrent() && !supervisor.engine().eventLoop().isCurrentThread()) {
+                await(closed);
+            }
+            return;
+        }
+        try {
+            view.close();
+            supervisor.close();
+            if (messaging.hasUnconfirmedEvents()) {
+                warnings.eventsUnconfirmed(List.of());
+            }
+        } finally {
+            threads.close();
+            log.info("Node {} stopped", view.self().address());
+            joined.cancel(false);
+            waits.close();
+            messaging.close();
+            closed.complete(null);
+        }
+    }
+
+    @Override
+    public void leaveCompleted() {
+        // Flush in a later task, because a flush may call the protocol, which is running now.
+        supervisor.command(
+                (swim, now) -> {
+                    supervisor.engine().transport().flush();
+                    leaveSent.complete(null);
+                });
+    }
+
+    @Override
+    public void turnEnded(Swim swim) {
+        view.publish(swim);
+        messaging.turnEnded(swim);
+        if (swim.joinState().hasPeer()) {
+            joined.complete(null);
+        }
+        started.complete(null);
+    }
+
+    @Override
+    public void connectionAttemptEnded(Address to, boolean isAccepted) {
+        peerSearch.connectionAttemptEnded(to, isAccepted);
+    }
+
+    @Override
+    public NodeMemory memory() {
+        return new NodeMemory(it -> SelfDescription.historyOf(this, it), history::endedInstances);
+    }
+
+    /**
+     * Waits up to {@link #WAIT_SECONDS} for the future. An interrupt ends the wait, and the
+     * interrupt flag stays set.
+     */
+    private static void await(CompletableFuture<Void> event) {
+        try {
+            event.get(WAIT_SECONDS, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException e) {
+            // the caller continues anyway
+        }
+    }
+}

@@ -1,0 +1,131 @@
+package io.gossipdiscovery.internal.node;
+
+import io.gossipdiscovery.diagnostics.Diagnostics;
+import io.gossipdiscovery.diagnostics.EncryptionStatus;
+import io.gossipdiscovery.diagnostics.EndedInstance;
+import io.gossipdiscovery.diagnostics.Explanation;
+import io.gossipdiscovery.diagnostics.HistoryEntry;
+import io.gossipdiscovery.diagnostics.NodeActivity;
+import io.gossipdiscovery.diagnostics.SeedLookup;
+import io.gossipdiscovery.diagnostics.SettingsComparison;
+import io.gossipdiscovery.internal.seeds.Seeds;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.NodeId;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+
+/** Answers {@link Diagnostics} from the parts of a node. */
+final class NodeDiagnostics implements Diagnostics {
+    private final Node node;
+    private final Seeds seeds;
+
+    NodeDiagnostics(Node node, Seeds seeds) {
+        this.node = node;
+        this.seeds = seeds;
+    }
+
+    @Override
+    public CompletableFuture<SettingsComparison> compareSettings(Duration timeout) {
+        return node.compareSettings(timeout);
+    }
+
+    @Override
+    public void addSetting(String name, String value) {
+        node.addSetting(name, value);
+    }
+
+    @Override
+    public List<Instance> unreachableInstances() {
+        return node.unreachableInstances();
+    }
+
+    @Override
+    public void reportUnreachable(NodeId owner, Instance instance) {
+        node.reportUnreachable(owner, instance.host(), instance.port());
+    }
+
+    @Override
+    public EncryptionStatus encryption() {
+        return node.encryption();
+    }
+
+    @Override
+    public Explanation explain(Address address) {
+        return node.history().explain(address);
+    }
+
+    @Override
+    public List<HistoryEntry> history() {
+        return node.history().entries();
+    }
+
+    @Override
+    public List<EndedInstance> endedInstances() {
+        return node.history().endedInstances();
+    }
+
+    @Override
+    public void addToHistory(HistoryEntry entry) {
+        node.history().add(entry);
+    }
+
+    @Override
+    public NodeActivity activity() {
+        return node.history().activity();
+    }
+
+    @Override
+    public long changes() {
+        return node.view().changes() + node.history().changes();
+    }
+
+    @Override
+    public List<String> explainSeeds() {
+        return node.explainSeeds();
+    }
+
+    @Override
+    public int localHealth() {
+        return node.view().localHealth();
+    }
+
+    @Override
+    public boolean isIsolated() {
+        return node.view().isIsolated();
+    }
+
+    @Override
+    public boolean isJoining() {
+        return node.view().isJoining();
+    }
+
+    @Override
+    public boolean isUnreached() {
+        return node.isUnreached();
+    }
+
+    @Override
+    public SortedMap<String, Long> counters() {
+        return node.counters().snapshot();
+    }
+
+    @Override
+    public Duration cpuTime() {
+        return node.cpuTime();
+    }
+
+    @Override
+    public Optional<String> failure() {
+        return node.failure();
+    }
+
+    @Override
+    public List<SeedLookup> seeds() {
+        return seeds.answers();
+    }
+}

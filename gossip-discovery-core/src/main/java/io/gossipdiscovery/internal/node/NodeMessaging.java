@@ -1,0 +1,227 @@
+package io.gossipdiscovery.internal.node;
+
+import io.gossipdiscovery.internal.callbacks.SubscriberQueue;
+import io.gossipdiscovery.internal.common.Limits;
+import io.gossipdiscovery.internal.engine.Supervisor;
+import io.gossipdiscovery.internal.swim.Swim;
+import io.gossipdiscovery.internal.swim.events.Publisher;
+import io.gossipdiscovery.internal.swim.message.Message;
+import io.gossipdiscovery.internal.swim.runtime.Timers;
+import io.gossipdiscovery.internal.swim.runtime.TokenBucket;
+import io.gossipdiscovery.messaging.Answers;
+import io.gossipdiscovery.messaging.EventQueue;
+import io.gossipdiscovery.messaging.EventsLost;
+import io.gossipdiscovery.messaging.Messaging;
+import io.gossipdiscovery.messaging.UserEvent;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.model.Subscription;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * Checks and limits the events and questions of the application, and passes them to the protocol.
+ */
+final class NodeMessaging implements Messaging {
+    /**
+     * Publishing rate limit, measured as event size times number of peers. Allows bursts of four
+     * times this amount. Above the limit, {@link #publish} throws.
+     */
+    static final long BYTES_PER_SECOND = 8L << 20;
+
+    /**
+     * The rate limit for events assumes at least this many receivers, so that a node in a tiny
+     * cluster cannot publish too fast.
+     */
+    private static final int MIN_MEMBERS = 8;
+
+    /** Per-event overhead that the rate limit adds to the payload size. */
+    private static final int EVENT_BYTES = 100;
+
+    /** Maximum time that closing an {@link SubscriberQueue} waits for the event loop. */
+    private static final long UNREGISTER_SECONDS = 1;
+
+    private static final Duration MAX_TIMEOUT = Duration.ofDays(1);
+
+    private final Supervisor supervisor;
+    private final NodeState view;
+    private final Threads threads;
+    private final MessageHandlers handlers;
+    private final BooleanSupplier isActive;
+    private final SubscriberQueue defaultQueue;
+    private final AtomicLong sequence = new AtomicLong();
+    private final Timers clock = new Timers();
+    private final TokenBucket byteLimit =
+            new TokenBucket(clock, BYTES_PER_SECOND, 4 * BYTES_PER_SECOND, 4 * BYTES_PER_SECOND);
+
+    /** Memory of accepted events that the event loop has not taken yet, in bytes. */
+    private final AtomicLong queuedBytes = new AtomicLong();
+
+    /** Memory of events that members are still fetching, in bytes. Written on the event loop. */
+    private volatile long backlogBytes;
+
+    NodeMessaging(
+            Supervisor supervisor,
+            NodeState view,
+            Threads threads,
+            MessageHandlers handlers,
+            BooleanSupplier isActive) {
+        this.supervisor = supervisor;
+        this.view = view;
+        this.threads = threads;
+        this.handlers = handlers;
+        this.isActive = isActive;
+        defaultQueue = new SubscriberQueue(threads.events(), this::unregister);
+        handlers.eventQueues().add(defaultQueue);
+        clock.start(System.nanoTime());
+    }
+
+    @Override
+    public synchronized void publish(String name, byte[] payload) {
+        int bytes = Publisher.backlogBytesOf(name, payload); // checks the limits
+        checkActive();
+        if (unconfirmedBytes() + bytes > Publisher.MAX_BACKLOG_BYTES) {
+            throw new IllegalStateException(
+                    "Members have not confirmed the last "
+                            + Publisher.MAX_BACKLOG_BYTES
+                            + " bytes of events yet. Publish fewer or smaller events, or try again later");
+        }
+        spend(EVENT_BYTES + payload.length);
+        boolean isAccepted =
+                supervisor.command(
+                        (swim, now) -> {
+                            swim.publish(now, name, payload);
+                            backlogBytes += bytes;
+                            queuedBytes.addAndGet(-bytes);
+                        });
+        if (!isAccepted) {
+            throw new IllegalStateException("the node is not working now: " + view.self());
+        }
+        queuedBytes.addAndGet(bytes);
+    }
+
+    @Override
+    public Subscription subscribe(String name, Consumer<UserEvent> subscriber) {
+        return defaultQueue.subscribe(name, subscriber);
+    }
+
+    @Override
+    public Subscription onEventsLost(Consumer<EventsLost> listener) {
+        return defaultQueue.onEventsLost(listener);
+    }
+
+    @Override
+    public EventQueue newEventQueue(String name) {
+        SubscriberQueue queue =
+                new SubscriberQueue(threads.newCallbackThread(name), this::unregister);
+        handlers.eventQueues().add(queue);
+        return queue;
+    }
+
+    @Override
+    public CompletableFuture<Answers> ask(String name, byte[] payload, Duration timeout) {
+        return ask(name, payload, member -> true, (member, answer) -> {}, timeout);
+    }
+
+    @Override
+    public CompletableFuture<Answers> ask(
+            String name,
+            byte[] payload,
+            Predicate<Member> members,
+            BiConsumer<NodeId, byte[]> onAnswer,
+            Duration timeout) {
+        Limits.checkMessage(name, payload);
+        checkActive();
+        List<NodeId> receivers =
+                view.members().stream()
+                        .filter(member -> member.status().isLive() && members.test(member))
+                        .map(Member::id)
+                        .toList();
+        long number = sequence.incrementAndGet();
+        CompletableFuture<Answers> result = handlers.expectAnswers(number, onAnswer);
+        long timeoutNanos =
+                timeout.compareTo(MAX_TIMEOUT) < 0 ? timeout.toNanos() : MAX_TIMEOUT.toNanos();
+        Message.Question question = new Message.Question(number, name, payload);
+        if (!supervisor.command((swim, now) -> swim.ask(now, question, receivers, timeoutNanos))
+                || !isActive.getAsBoolean()) {
+            handlers.cancel(number); // the node has failed, left or closed during this call
+        }
+        return result;
+    }
+
+    @Override
+    public Subscription answer(String name, Function<byte[], byte @Nullable []> handler) {
+        return handlers.answer(name, handler);
+    }
+
+    /** Updates what the members have confirmed. Called on the event loop. */
+    void turnEnded(Swim swim) {
+        if (backlogBytes > 0) {
+            backlogBytes = swim.eventBacklogBytes();
+        }
+    }
+
+    /** Returns whether members may still lack events that were accepted. */
+    synchronized boolean hasUnconfirmedEvents() {
+        return unconfirmedBytes() > 0;
+    }
+
+    /** Forgets the events and questions of an engine that has failed and ended. */
+    synchronized void reset() {
+        queuedBytes.set(0);
+        backlogBytes = 0;
+        handlers.cancelAll();
+    }
+
+    void close() {
+        handlers.cancelAll();
+        handlers.eventQueues().forEach(SubscriberQueue::shutDown);
+    }
+
+    private long unconfirmedBytes() {
+        return queuedBytes.get() + backlogBytes; // in this order, an event that moves counts twice
+    }
+
+    /** Removes a queue, after it has got the events that this node has published so far. */
+    private void unregister(SubscriberQueue queue) {
+        CountDownLatch passed = new CountDownLatch(1);
+        try {
+            if (isActive.getAsBoolean() && supervisor.command((swim, now) -> passed.countDown())) {
+                passed.await(UNREGISTER_SECONDS, TimeUnit.SECONDS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        handlers.eventQueues().remove(queue);
+    }
+
+    private void checkActive() {
+        if (!isActive.getAsBoolean()) {
+            throw new IllegalStateException("the node has left or is closed: " + view.self());
+        }
+    }
+
+    private void spend(int bytes) {
+        clock.advanceTo(System.nanoTime(), Long.MAX_VALUE);
+        if (byteLimit.waitNanos(1) > 0) {
+            throw new IllegalStateException(
+                    "This node publishes more than "
+                            + BYTES_PER_SECOND
+                            + " bytes a second, counted once for each member."
+                            + " Publish fewer or smaller events");
+        }
+        byteLimit.spend((double) bytes * Math.max(MIN_MEMBERS, view.peers()));
+    }
+}

@@ -1,0 +1,187 @@
+package io.gossipdiscovery.internal.node;
+
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.internal.catalog.LostInstanceCheck;
+import io.gossipdiscovery.internal.catalog.MemberCatalog;
+import io.gossipdiscovery.internal.swim.Swim;
+import io.gossipdiscovery.internal.swim.runtime.SwimListener;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.model.Subscription;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * The members, catalog and health that the application sees. The event loop updates this state,
+ * except that a background thread drops lost instances. Any thread may read it.
+ */
+public final class NodeState implements SwimListener {
+    private final Executor background;
+    private final Watchers watchers = new Watchers();
+    private final AtomicBoolean isNotifying = new AtomicBoolean();
+    private final AtomicLong changes = new AtomicLong();
+    private volatile NodeId self;
+    private volatile List<Member> members = List.of();
+    private final AtomicReference<MemberCatalog> catalog =
+            new AtomicReference<>(MemberCatalog.EMPTY);
+    private final LostInstanceCheck lostCheck;
+    private volatile int peers;
+    private volatile int localHealth;
+    private volatile boolean isIsolated;
+    private volatile boolean isJoining = true;
+    private boolean isChanged = true;
+    private boolean isRejoining;
+
+    /** Creates a state that is empty until the first {@link #publish}. */
+    NodeState(NodeId self, Threads threads, Network network) {
+        this.self = self;
+        background = threads.background();
+        lostCheck =
+                new LostInstanceCheck(
+                        network::accepts, threads.checks(), threads.background(), System::nanoTime);
+    }
+
+    public NodeId self() {
+        return self;
+    }
+
+    public List<Member> members() {
+        return members;
+    }
+
+    public Optional<Member> member(Address address) {
+        return members.stream().filter(m -> m.id().address().equals(address)).findFirst();
+    }
+
+    public Catalog catalog() {
+        return currentCatalog();
+    }
+
+    public int localHealth() {
+        return localHealth;
+    }
+
+    public boolean isIsolated() {
+        return isIsolated;
+    }
+
+    boolean isJoining() {
+        return isJoining;
+    }
+
+    /** Returns a number that grows with each change of the members or the catalog. */
+    public long changes() {
+        return changes.get();
+    }
+
+    /** Returns the number of other live members. */
+    int peers() {
+        return peers;
+    }
+
+    public <T> Subscription watch(
+            Supplier<T> snapshot, Consumer<? super T> watcher, Executor executor) {
+        return watchers.add(snapshot, watcher, executor);
+    }
+
+    /** Copies the protocol's member list, if changed, and notifies watchers. Event loop only. */
+    void publish(Swim swim) {
+        if (isChanged && !isRejoining) {
+            copyMembers(swim);
+        }
+        isJoining = isJoining && swim.expectsMembers(); // last, so that the catalog is complete
+    }
+
+    private void copyMembers(Swim swim) {
+        isChanged = false;
+        self = swim.self();
+        List<Member> latest = swim.members();
+        MemberCatalog before;
+        MemberCatalog after;
+        do {
+            before = currentCatalog();
+            after = before.next(members, latest);
+        } while (!catalog.compareAndSet(before, after));
+        members = latest;
+        peers = swim.peers();
+        after.lostSince(before).forEach(this::check);
+        changed();
+    }
+
+    /** Checks the lost instances of the member at an address again. Any thread may call it. */
+    void checkLost(Address member) {
+        currentCatalog().lostAt(member).forEach(this::check);
+    }
+
+    private void check(CatalogEntry lost) {
+        lostCheck.start(lost, () -> drop(lost));
+    }
+
+    private MemberCatalog currentCatalog() {
+        return Objects.requireNonNull(catalog.get());
+    }
+
+    private void drop(CatalogEntry lost) {
+        catalog.updateAndGet(current -> current.withoutLost(lost));
+        changed();
+    }
+
+    private void changed() {
+        changes.incrementAndGet();
+        if (watchers.isWatched() && isNotifying.compareAndSet(false, true)) {
+            background.execute(
+                    () -> {
+                        isNotifying.set(false);
+                        watchers.changed();
+                    });
+        }
+    }
+
+    /** Removes all watchers. The last members and catalog stay readable. */
+    void close() {
+        watchers.close();
+    }
+
+    @Override
+    public void memberChanged(@Nullable Member before, @Nullable Member after) {
+        isChanged = true;
+    }
+
+    @Override
+    public void generationChanged(NodeId before, NodeId after) {
+        isChanged = true;
+    }
+
+    /**
+     * Freezes the members and services that the application sees while {@code isRejoining} is true.
+     * The protocol's own member list is incomplete while the node rejoins the cluster.
+     */
+    @Override
+    public void rejoinChanged(boolean isRejoining) {
+        this.isRejoining = isRejoining;
+        isChanged = true;
+        isNotifying.set(false); // a failed engine may have set it without starting the task
+    }
+
+    @Override
+    public void localHealthChanged(int score) {
+        localHealth = score;
+    }
+
+    @Override
+    public void isolationChanged(boolean isIsolated) {
+        this.isIsolated = isIsolated;
+    }
+}

@@ -1,0 +1,148 @@
+package io.gossipdiscovery.internal.node;
+
+import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.diagnostics.SeedLookup;
+import io.gossipdiscovery.internal.encryption.KeyWarnings;
+import io.gossipdiscovery.internal.history.VersionConflicts;
+import io.gossipdiscovery.internal.seeds.Seeds;
+import io.gossipdiscovery.internal.transport.EventLoopThread;
+import io.gossipdiscovery.model.Address;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** Looks up the seeds of a node, and explains why no other node is found. */
+final class PeerSearch {
+    /** Time between two look-ups of the seeds. */
+    private static final long LOOK_UP_SECONDS = 30;
+
+    /** Time between two look-ups of the seeds while the node has no peers. */
+    private static final long LOOK_UP_SECONDS_ALONE = 1;
+
+    /** A node that has no peers this long after its start logs a warning. */
+    private static final long WARN_SECONDS = 10;
+
+    /** Maximum number of addresses whose join failure is recorded. Further failures are ignored. */
+    private static final int MAX_FAILURES = 256;
+
+    private static final Logger log = LoggerFactory.getLogger(Node.class);
+
+    private final GossipConfig config;
+    private final Seeds seeds;
+    private final NodeState view;
+    private final Threads threads;
+    private final KeyWarnings keyWarnings;
+    private final VersionConflicts versionConflicts;
+    private final Map<Address, String> failures = new ConcurrentHashMap<>();
+    private @Nullable Future<?> nextLookUp; // used on the thread for seeds
+
+    PeerSearch(
+            GossipConfig config,
+            Seeds seeds,
+            NodeState view,
+            Threads threads,
+            KeyWarnings keyWarnings) {
+        this.config = config;
+        this.seeds = seeds;
+        this.view = view;
+        this.threads = threads;
+        this.keyWarnings = keyWarnings;
+        this.versionConflicts =
+                new VersionConflicts(line -> threads.warn("{}", line), System::nanoTime);
+    }
+
+    /** Returns the listener that logs and remembers peers with other wire versions. */
+    VersionConflicts versionConflicts() {
+        return versionConflicts;
+    }
+
+    /**
+     * Starts resolving the seeds periodically, for a new engine. Passes the addresses to {@code
+     * found} each time.
+     */
+    void start(EventLoopThread eventLoop, Consumer<List<Address>> found) {
+        if (seeds.isLiteral()) {
+            seeds.resolve(found); // IP addresses need no look-up, and so no thread
+        } else {
+            threads.seeds().execute(() -> lookUp(found));
+        }
+        eventLoop.schedule(this::warnIfAlone, WARN_SECONDS);
+    }
+
+    private void lookUp(Consumer<List<Address>> found) {
+        if (nextLookUp != null) {
+            nextLookUp.cancel(false); // planned for an earlier engine
+        }
+        seeds.resolve(found);
+        long seconds = view.peers() == 0 ? LOOK_UP_SECONDS_ALONE : LOOK_UP_SECONDS;
+        nextLookUp = threads.seeds().schedule(() -> lookUp(found), seconds, TimeUnit.SECONDS);
+    }
+
+    /** Records the result of a TCP connection attempt, so {@link #explain} can report it. */
+    void connectionAttemptEnded(Address address, boolean isAccepted) {
+        if (view.peers() == 0 && failures.size() < MAX_FAILURES) {
+            failures.put(address, isAccepted ? "not a node of this cluster" : "connection refused");
+        }
+    }
+
+    /** Lists each seed and why joining through it failed. */
+    List<String> explain() {
+        List<String> lines = new ArrayList<>();
+        for (SeedLookup answer : seeds.answers()) {
+            if (answer.addresses().isEmpty()) {
+                String reason = answer.failure().isEmpty() ? "no address" : answer.failure();
+                lines.add(answer.source() + " (" + reason + ")");
+            }
+            for (Address address : answer.addresses()) {
+                if (!address.equals(view.self().address())) {
+                    lines.add(address + " (" + reason(address) + ")");
+                }
+            }
+        }
+        return lines;
+    }
+
+    private String reason(Address address) {
+        String conflict = versionConflicts.about(address);
+        if (conflict != null) {
+            return conflict;
+        }
+        String keyWarning = keyWarnings.about(address);
+        return keyWarning != null ? keyWarning : failures.getOrDefault(address, "no reply");
+    }
+
+    private void warnIfAlone() {
+        if (view.peers() == 0) {
+            threads.log(this::logAlone);
+        }
+    }
+
+    private void logAlone() {
+        List<String> tried = explain();
+        if (view.self().address().isLoopback() && seeds.isLiteral() && seeds.isLoopback()) {
+            log.info(
+                    "Found no other node on this machine yet. This node listens on loopback, so nodes"
+                            + " on other machines or in other containers cannot find it.");
+        } else if (tried.isEmpty()) {
+            log.warn(
+                    "Found no other node of cluster '{}', because this node has no seeds. Set seeds to"
+                            + " the address of another node.",
+                    config.cluster());
+        } else {
+            log.warn(
+                    "Found no other node of cluster '{}' yet. Tried {}. Check the settings seeds and"
+                            + " cluster, and open the port of each node for UDP and TCP.",
+                    config.cluster(),
+                    String.join(", ", tried));
+        }
+    }
+}

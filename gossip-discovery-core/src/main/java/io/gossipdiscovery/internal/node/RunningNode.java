@@ -1,0 +1,179 @@
+package io.gossipdiscovery.internal.node;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.config.SeedSource;
+import io.gossipdiscovery.diagnostics.Diagnostics;
+import io.gossipdiscovery.internal.metrics.Counters;
+import io.gossipdiscovery.internal.seeds.Seeds;
+import io.gossipdiscovery.internal.swim.runtime.SwimListener;
+import io.gossipdiscovery.messaging.Messaging;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.model.Subscription;
+import io.gossipdiscovery.model.Visibility;
+import io.gossipdiscovery.routing.Route;
+import io.gossipdiscovery.routing.Router;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Answers {@link GossipDiscovery} from the parts of a node. */
+public final class RunningNode implements GossipDiscovery {
+    private final Node node;
+    private final Diagnostics diagnostics;
+    private final Router router = Router.create();
+
+    private RunningNode(Node node, Seeds seeds) {
+        this.node = node;
+        this.diagnostics = new NodeDiagnostics(node, seeds);
+    }
+
+    /**
+     * Starts a node that uses sockets and the seeds of its settings.
+     *
+     * @param listeners run on the event loop, so they must return at once
+     */
+    public static GossipDiscovery start(GossipConfig config, SwimListener... listeners) {
+        return start(config, Seeds.parse(config.seeds()), Network.SOCKETS, listeners);
+    }
+
+    /**
+     * Starts a node on any network, such as one in memory.
+     *
+     * @param seeds used instead of those in the settings
+     * @param listeners run on the event loop, so they must return at once
+     */
+    public static GossipDiscovery start(
+            GossipConfig config, SeedSource seeds, Network network, SwimListener... listeners) {
+        Seeds all = seeds instanceof Seeds several ? several : new Seeds(List.of(seeds));
+        return new RunningNode(Node.start(config, all, network, List.of(listeners)), all);
+    }
+
+    /** Returns the names of all counters of {@link Diagnostics#counters}. */
+    public static Set<String> counterNames() {
+        return new Counters().snapshot().keySet();
+    }
+
+    @Override
+    public NodeId self() {
+        return node.view().self();
+    }
+
+    @Override
+    public GossipConfig config() {
+        return node.config();
+    }
+
+    @Override
+    public List<Member> members() {
+        return node.view().members();
+    }
+
+    @Override
+    public Catalog catalog() {
+        return node.view().catalog();
+    }
+
+    @Override
+    public Route route(String service) {
+        return router.route(catalog(), service, 0);
+    }
+
+    @Override
+    public Subscription watch(Consumer<Catalog> watcher) {
+        return watch(this::catalog, watcher, node.watcherThread());
+    }
+
+    @Override
+    public <T> Subscription watch(
+            Supplier<T> snapshot, Consumer<? super T> watcher, Executor executor) {
+        return node.view()
+                .watch(
+                        Objects.requireNonNull(snapshot, "snapshot"),
+                        Objects.requireNonNull(watcher, "watcher"),
+                        Objects.requireNonNull(executor, "executor"));
+    }
+
+    @Override
+    public void register(Instance instance) {
+        node.services().replace(List.of(), List.of(instance));
+    }
+
+    @Override
+    public void replace(Collection<Instance.Key> removed, Collection<Instance> added) {
+        node.services().replace(removed, added);
+    }
+
+    @Override
+    public boolean deregister(Instance instance) {
+        return node.services().remove(instance.key());
+    }
+
+    @Override
+    public List<Instance> registered() {
+        return node.services().instances();
+    }
+
+    @Override
+    public CompletableFuture<Void> joined() {
+        return node.joined();
+    }
+
+    @Override
+    public CompletableFuture<Visibility> awaitVisible(double fraction, Duration timeout) {
+        return node.awaitVisible(fraction, timeout);
+    }
+
+    @Override
+    public CompletableFuture<Visibility> drain(Duration timeout) {
+        node.services().drain();
+        return node.awaitVisible(1, timeout);
+    }
+
+    @Override
+    public Messaging messaging() {
+        return node.messaging();
+    }
+
+    @Override
+    public void checkNow(Address address) {
+        node.checkNow(address);
+        node.view().checkLost(address);
+    }
+
+    @Override
+    public CompletableFuture<Void> leave(Duration grace) {
+        return node.leave(grace);
+    }
+
+    @Override
+    public boolean isRunning() {
+        return node.isRunning();
+    }
+
+    @Override
+    public Diagnostics diagnostics() {
+        return diagnostics;
+    }
+
+    @Override
+    public void close() {
+        node.close();
+    }
+
+    @Override
+    public String toString() {
+        return "GossipDiscovery " + self();
+    }
+}

@@ -1,0 +1,182 @@
+package io.gossipdiscovery.internal.seeds;
+
+import io.gossipdiscovery.config.SeedSource;
+import io.gossipdiscovery.diagnostics.SeedLookup;
+import io.gossipdiscovery.model.Address;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Combines seed sources and caches the latest result of each. If a source fails, its previous
+ * addresses stay in use. Thread-safe, but only one thread may call {@code resolve}.
+ */
+public final class Seeds implements SeedSource {
+    private static final String SRV = "srv:";
+    private static final String FILE = "file:";
+    private static final Logger log = LoggerFactory.getLogger(Seeds.class);
+
+    private final List<Source> sources;
+
+    /**
+     * Combines several sources of seed addresses. Log messages and {@link #answers} identify each
+     * source by its {@code toString} value.
+     */
+    public Seeds(List<? extends SeedSource> sources) {
+        this.sources = sources.stream().map(Source::new).toList();
+    }
+
+    /**
+     * Parses the configured seeds without resolving them.
+     *
+     * @throws IllegalArgumentException if a text has none of the forms of {@link #parse(String)}
+     */
+    public static Seeds parse(List<String> texts) {
+        return new Seeds(texts.stream().map(Seeds::parse).toList());
+    }
+
+    /**
+     * Parses one seed without resolving it.
+     *
+     * <ul>
+     *   <li>{@code host:port}: an IP address, or a name. Every address of the name is a seed.
+     *   <li>{@code srv:name}: the hosts and ports in the DNS SRV records of a fully qualified name.
+     *   <li>{@code file:path}: a file with one seed of the forms above in each line. The rest of a
+     *       line after {@code #} is a comment.
+     * </ul>
+     *
+     * @throws IllegalArgumentException if the text has none of these forms
+     */
+    public static SeedSource parse(String text) {
+        return text.startsWith(FILE) && text.length() > FILE.length()
+                ? new FileSeed(Path.of(text.substring(FILE.length())))
+                : parseName(text);
+    }
+
+    /** Parses a seed of the form {@code host:port} or {@code srv:name}. */
+    static SeedSource parseName(String text) {
+        return text.startsWith(SRV)
+                ? new SrvSeed(text.substring(SRV.length()), "dns:")
+                : HostSeed.of(text);
+    }
+
+    /**
+     * Combines the configured seeds with more sources, without resolving them.
+     *
+     * @throws IllegalArgumentException if a text has none of the forms of {@link #parse(String)}
+     */
+    public static Seeds of(List<String> texts, List<SeedSource> more) {
+        return new Seeds(Stream.concat(texts.stream().map(Seeds::parse), more.stream()).toList());
+    }
+
+    /** Returns the latest look-up result of each seed source. */
+    public List<SeedLookup> answers() {
+        return sources.stream().map(source -> source.answer).toList();
+    }
+
+    @Override
+    public List<Address> resolve() {
+        resolve(found -> {});
+        return addresses();
+    }
+
+    /**
+     * Resolves the sources in order. Passes the addresses to {@code found} as they become known.
+     */
+    public void resolve(Consumer<List<Address>> found) {
+        for (Source source : sources) {
+            if (!source.isLiteral()) {
+                List<Address> known = addresses();
+                if (!known.isEmpty()) {
+                    found.accept(known); // the look-up may take long
+                }
+                source.lookUp();
+            }
+        }
+        found.accept(addresses());
+    }
+
+    /**
+     * Returns the addresses of all sources.
+     *
+     * @throws RuntimeException if a source failed and no source returned an address
+     */
+    static List<Address> resolveAll(List<? extends SeedSource> sources) {
+        List<Address> found = new ArrayList<>();
+        RuntimeException failure = null;
+        for (SeedSource source : sources) {
+            try {
+                found.addAll(source.resolve());
+            } catch (RuntimeException e) {
+                log.debug("Cannot look up seed {}", source, e);
+                failure = e;
+            }
+        }
+        if (found.isEmpty() && failure != null) {
+            throw failure;
+        }
+        return found;
+    }
+
+    /** Returns whether all seeds are IP addresses, which need no look-up. */
+    public boolean isLiteral() {
+        return sources.stream().allMatch(Source::isLiteral);
+    }
+
+    /** Returns whether all seed addresses resolved so far are loopback addresses. */
+    public boolean isLoopback() {
+        return addresses().stream().allMatch(Address::isLoopback);
+    }
+
+    private List<Address> addresses() {
+        return sources.stream()
+                .flatMap(source -> source.answer.addresses().stream())
+                .distinct()
+                .sorted() // so that the list changes only if the addresses do
+                .toList();
+    }
+
+    private static final class Source {
+        private final SeedSource source;
+        private volatile SeedLookup answer;
+        private boolean isFailing;
+
+        Source(SeedSource source) {
+            this.source = source;
+            answer = new SeedLookup(source.toString(), List.of(), "no answer yet");
+            if (isLiteral()) {
+                lookUp();
+            }
+        }
+
+        boolean isLiteral() {
+            return source instanceof HostSeed host && host.isLiteral();
+        }
+
+        void lookUp() {
+            try {
+                answer = new SeedLookup(answer.source(), List.copyOf(source.resolve()), "");
+                if (isFailing) {
+                    log.info("Found seed {} again", source);
+                }
+                isFailing = false;
+            } catch (RuntimeException | Error e) { // a custom SeedSource may throw anything
+                if (Thread.currentThread().isInterrupted()) {
+                    return; // the node is closing
+                }
+                String failure = e.getMessage() == null ? e.toString() : e.getMessage();
+                answer = new SeedLookup(answer.source(), answer.addresses(), failure);
+                if (!isFailing) {
+                    log.warn("Cannot look up seed {}: {}", source, failure);
+                }
+                isFailing = true;
+            }
+        }
+    }
+}

@@ -1,0 +1,264 @@
+package io.gossipdiscovery.internal.swim;
+
+import io.gossipdiscovery.internal.swim.events.ApplicationMessages;
+import io.gossipdiscovery.internal.swim.failuredetector.FailureDetector;
+import io.gossipdiscovery.internal.swim.gossip.PacketSender;
+import io.gossipdiscovery.internal.swim.membership.Contact;
+import io.gossipdiscovery.internal.swim.membership.MemberList;
+import io.gossipdiscovery.internal.swim.membership.MemberState;
+import io.gossipdiscovery.internal.swim.membership.Membership;
+import io.gossipdiscovery.internal.swim.message.InvalidPacketException;
+import io.gossipdiscovery.internal.swim.message.Message;
+import io.gossipdiscovery.internal.swim.message.Packet;
+import io.gossipdiscovery.internal.swim.message.PacketReader;
+import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.Rumor;
+import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.swim.message.WireFormat;
+import io.gossipdiscovery.internal.swim.message.WireVersions;
+import io.gossipdiscovery.internal.swim.runtime.SwimContext;
+import io.gossipdiscovery.internal.swim.runtime.Timers;
+import io.gossipdiscovery.internal.swim.sync.Sync;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.model.NodeId;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/** Handles a packet in three steps: read it, merge its rumors, answer its message. */
+final class PacketHandler {
+    /**
+     * If a packet has more rumors than this, they are merged but not passed on. Such a packet is a
+     * bulk repair of this node's member list, and other nodes probably know its contents.
+     */
+    static final int MAX_GOSSIPED_RUMORS = 80;
+
+    private final SwimContext context;
+    private final Membership membership;
+    private final MemberList members;
+    private final PacketSender sender;
+    private final FailureDetector failureDetector;
+    private final Sync sync;
+    private final ApplicationMessages applicationMessages;
+    private final PacketReader reader;
+
+    PacketHandler(
+            SwimContext context,
+            Membership membership,
+            PacketSender sender,
+            FailureDetector failureDetector,
+            Sync sync,
+            ApplicationMessages applicationMessages) {
+        this.context = context;
+        this.membership = membership;
+        this.members = membership.members();
+        this.sender = sender;
+        this.failureDetector = failureDetector;
+        this.sync = sync;
+        this.applicationMessages = applicationMessages;
+        this.reader = new PacketReader(context.config().cluster(), context.wireVersions());
+    }
+
+    /**
+     * Decodes a packet. Returns null if it is invalid or addressed to an earlier process at this
+     * address. If the packet only asks for this node's id, sends the id and also returns null.
+     */
+    @Nullable Packet read(TransportKind transport, Address from, ByteBuffer bytes) {
+        Packet packet;
+        try {
+            packet = reader.read(transport, from, bytes);
+        } catch (InvalidPacketException e) {
+            context.reject(from, e.reason());
+            return null;
+        }
+        NodeId self = members.self().id();
+        if (packet.sender().address().equals(self.address())) {
+            membership.localMember().takeGenerationAbove(packet.sender().generation());
+            context.reject(from, Rejection.OWN_ADDRESS);
+            return null;
+        }
+        sender.rememberVersions(packet);
+        if (!context.wireVersions().contains(packet.header().version())) {
+            handleOtherVersion(packet);
+            return null;
+        }
+        if (packet.message() instanceof Message.Unknown) {
+            context.reject(from, Rejection.UNKNOWN_MESSAGE);
+        }
+        if (packet.message() instanceof Message.Ping) {
+            membership.localMember().reachability().pingReceived();
+        }
+        if (packet.targetGeneration() == WireFormat.ANY_GENERATION) {
+            if (packet.message() instanceof Message.Ping) {
+                sender.replyWithOwnId(packet);
+            }
+            return null;
+        }
+        if (packet.targetGeneration() != self.generation()) {
+            if (packet.message() instanceof Message.Ping ping) {
+                Message answer = new Message.Replaced(ping.sequence(), packet.targetGeneration());
+                sender.reply(packet, answer);
+            }
+            context.reject(from, Rejection.WRONG_GENERATION);
+            return null;
+        }
+        return packet;
+    }
+
+    /** Handles a packet of which this node can read only the header. */
+    private void handleOtherVersion(Packet packet) {
+        WireVersions own = context.wireVersions();
+        WireVersions theirs = packet.header().spoken();
+        boolean isConflict = own.highestCommon(theirs) == WireVersions.NONE;
+        if (isConflict) {
+            context.reject(packet.from(), Rejection.VERSION);
+            context.listeners()
+                    .notify(
+                            l ->
+                                    l.versionsConflict(
+                                            packet.from(), packet.sender().address(), own, theirs));
+        }
+        if (packet.header().isVersionNotice()) {
+            return;
+        }
+        if (isConflict) {
+            sender.sendVersionNotice(packet);
+        } else {
+            sender.replyWithOwnId(
+                    packet); // the sender did not know which versions this node speaks
+        }
+    }
+
+    /**
+     * Merges the rumors of a packet into what this node knows, and asks the sender for metadata
+     * that a rumor announces but does not contain.
+     */
+    void merge(Packet packet) {
+        boolean mustGossip =
+                packet.rumors().size() <= MAX_GOSSIPED_RUMORS
+                        && !(packet.message() instanceof Message.Announcement)
+                        && !(packet.message() instanceof Message.SyncReply
+                                && members.join().isCatchingUp());
+        boolean repeatsRefutedSuspicion = false;
+        for (Rumor rumor : packet.rumors()) {
+            if (rumor instanceof Rumor.StatusRumor status) {
+                repeatsRefutedSuspicion |= membership.localMember().hasRefuted(status);
+                membership.merge(status, mustGossip);
+            } else if (rumor instanceof Rumor.Metadata metadata) {
+                membership.merge(metadata, mustGossip);
+            } else if (rumor instanceof Rumor.MetadataVersion announced) {
+                membership.localMember().merge(announced);
+            }
+        }
+        if (repeatsRefutedSuspicion) {
+            sender.sendOwnStatus(packet.sender()); // the sender missed our refutation
+        }
+        sync.fetchMetadata(packet);
+        sync.addSender(packet);
+    }
+
+    /**
+     * Answers a read-only client, which queries the cluster without joining it. Returns the reply
+     * packets, or an empty list if the request is invalid. If this node does not know the request
+     * or its version, the reply is a version notice.
+     */
+    List<ByteBuffer> answerReader(Address from, ByteBuffer bytes, NodeMemory memory) {
+        try {
+            Packet packet = reader.read(TransportKind.TCP, from, bytes);
+            ReaderAnswer answer = new ReaderAnswer(context, members, packet.header());
+            if (packet.message() instanceof Message.DetailsRequest request) {
+                return answer.details(request.member(), memory.history());
+            }
+            if (packet.message() instanceof Message.EndedRequest) {
+                return answer.ended(memory.ended().get());
+            }
+            if (packet.message() instanceof Message.Unknown) {
+                boolean isConflict =
+                        context.wireVersions().highestCommon(packet.header().spoken())
+                                == WireVersions.NONE;
+                context.reject(from, isConflict ? Rejection.VERSION : Rejection.UNKNOWN_MESSAGE);
+                return answer.versionNotice();
+            }
+            return packet.message() instanceof Message.ViewRequest ? answer.view() : List.of();
+        } catch (InvalidPacketException e) {
+            context.reject(from, e.reason());
+            return List.of();
+        }
+    }
+
+    /**
+     * Answers pings and requests for gossip. Then passes the packet to {@link FailureDetector},
+     * {@link Sync} and {@link ApplicationMessages}, which each handle their own message types.
+     */
+    void answer(Packet packet) {
+        recordArrival(packet);
+        Message message = packet.message();
+        if (message instanceof Message.Ping ping) {
+            context.listeners().notify(l -> l.probedBy(packet.sender()));
+            sender.reply(packet, sender.ack(packet.sender(), ping.sequence()));
+        } else if (message instanceof Message.Pull pull && pull.viewHash() != members.viewHash()) {
+            sender.sendGossip(packet.sender());
+        } else if (message instanceof Message.SyncRequest request) {
+            probeIfUnproven(packet, request);
+        } else if (message instanceof Message.Unreachable at) {
+            context.listeners()
+                    .notify(l -> l.instanceUnreachable(packet.sender(), at.host(), at.port()));
+        }
+        failureDetector.handle(packet);
+        sync.handle(packet);
+        applicationMessages.handle(packet);
+        sendStatusIfSuspect(packet.sender());
+    }
+
+    /** Returns whether this is a ping from a live member, or from its restarted process. */
+    boolean isPingOfMember(Packet packet) {
+        MemberState known = members.get(packet.sender().address());
+        return packet.message() instanceof Message.Ping
+                && known != null
+                && (known.id().generation() < packet.sender().generation()
+                        || members.getLive(packet.sender()) != null);
+    }
+
+    private void recordArrival(Packet packet) {
+        MemberState member = members.get(packet.sender().address());
+        if (member != null && member.id().equals(packet.sender())) {
+            Contact.Traffic traffic = member.contact().traffic(packet.transport());
+            traffic.receivedNanos = context.now();
+            if (packet.message() instanceof Message.Ack) {
+                traffic.unansweredNanos = Timers.NEVER;
+            }
+        }
+    }
+
+    /**
+     * Probes a member that asks for a sync reply by UDP but has never answered a probe. Its address
+     * could be forged, so it gets no large UDP reply until it has answered.
+     */
+    private void probeIfUnproven(Packet packet, Message.SyncRequest request) {
+        MemberState asker = members.getLive(packet.sender());
+        if (request.isUdpOnly() && asker != null && !asker.contact().hasAnswered) {
+            failureDetector.checkNow(asker.address());
+        }
+    }
+
+    /**
+     * Sends a peer its own status if that is SUSPECT, DEAD or LEFT here. Called after a packet from
+     * the peer, which can then announce that it is alive.
+     */
+    private void sendStatusIfSuspect(NodeId node) {
+        MemberState member = members.get(node.address());
+        if (member == null
+                || member.status() == MemberStatus.ALIVE
+                || member.status() == MemberStatus.LEFT && member.id().equals(node)
+                || member.id().generation() < node.generation()) {
+            return;
+        }
+        long sinceNanos = context.now() - member.contact().statusSentNanos;
+        if (sinceNanos >= context.config().probe().timeout().toNanos()) {
+            sender.sendGossip(node);
+        }
+    }
+}

@@ -1,0 +1,359 @@
+package io.gossipdiscovery.internal.swim;
+
+import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.swim.events.ApplicationMessages;
+import io.gossipdiscovery.internal.swim.failuredetector.FailureDetector;
+import io.gossipdiscovery.internal.swim.gossip.Gossiper;
+import io.gossipdiscovery.internal.swim.gossip.PacketSender;
+import io.gossipdiscovery.internal.swim.gossip.PropagationTracker;
+import io.gossipdiscovery.internal.swim.membership.Join;
+import io.gossipdiscovery.internal.swim.membership.MemberChange;
+import io.gossipdiscovery.internal.swim.membership.Membership;
+import io.gossipdiscovery.internal.swim.message.Message;
+import io.gossipdiscovery.internal.swim.message.Packet;
+import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.swim.message.WireVersions;
+import io.gossipdiscovery.internal.swim.runtime.Listeners;
+import io.gossipdiscovery.internal.swim.runtime.Outbox;
+import io.gossipdiscovery.internal.swim.runtime.SwimContext;
+import io.gossipdiscovery.internal.swim.runtime.SwimListener;
+import io.gossipdiscovery.internal.swim.runtime.TcpOutcome;
+import io.gossipdiscovery.internal.swim.runtime.Timers;
+import io.gossipdiscovery.internal.swim.sync.Joiner;
+import io.gossipdiscovery.internal.swim.sync.Sync;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.NodeId;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
+
+/**
+ * The gossip protocol of one node, as a pure state machine. Packets and the current time go in;
+ * packets, calls of listeners and the next deadline come out. It has no clock, thread or socket of
+ * its own, so the same inputs always give the same outputs.
+ *
+ * <p>Not thread-safe. The parameter {@code nowNanos} is the current time of a monotonic clock. Pass
+ * all queued packets to {@link #receive} before {@link #advance}: otherwise a node that was busy
+ * would miss replies that have already arrived.
+ */
+public final class Swim {
+    /** If a timer is late by more than this, the process was paused. */
+    static final long PAUSE_THRESHOLD_NANOS = 250_000_000L;
+
+    private final SwimContext context;
+    private final Membership membership;
+    private final Gossiper gossiper;
+    private final PropagationTracker propagation;
+    private final FailureDetector failureDetector;
+    private final Sync sync;
+    private final Joiner joiner;
+    private final ApplicationMessages applicationMessages;
+    private final PacketHandler packetHandler;
+    private final PacketSender sender;
+    private final Departure departure;
+
+    /** True while the node drops packets that waited in the socket during a long pause. */
+    private boolean isDrainingOldPackets;
+
+    /**
+     * Creates a node that does nothing before {@link #start}.
+     *
+     * @param self this node's id; its generation must exceed that of earlier runs at this address
+     * @param random the only source of randomness
+     */
+    public Swim(
+            NodeId self,
+            GossipConfig config,
+            WireVersions wireVersions,
+            RandomGenerator random,
+            Outbox outbox,
+            Listeners listeners) {
+        context = new SwimContext(config, wireVersions, new Timers(), random, outbox, listeners);
+        membership = new Membership(context, self);
+        sender = new PacketSender(context, membership.members());
+        gossiper = new Gossiper(context, membership.members(), sender);
+        propagation = new PropagationTracker(context, membership, sender);
+        failureDetector = new FailureDetector(context, membership, sender);
+        joiner = new Joiner(context, membership, sender);
+        sync = new Sync(context, membership, sender, gossiper, joiner);
+        applicationMessages = new ApplicationMessages(context, membership.members(), sender);
+        departure =
+                new Departure(
+                        context, membership, joiner, propagation, applicationMessages.publisher());
+        packetHandler =
+                new PacketHandler(
+                        context, membership, sender, failureDetector, sync, applicationMessages);
+    }
+
+    /** Starts the node. Must be called once, before everything else. */
+    public void start(long nowNanos) {
+        context.timers().start(nowNanos);
+        membership.localMember().start();
+
+        failureDetector.start();
+        joiner.start();
+        applyMemberChanges();
+    }
+
+    /**
+     * Lets this node continue after one at the same address that has failed. Call it directly after
+     * {@link #start}.
+     *
+     * @param peers the members that the failed node knew
+     * @param hasLostEvents whether it had accepted events that may not have arrived
+     */
+    public void takeOver(List<Address> peers, boolean hasLostEvents) {
+        peers.forEach(membership.members()::addFormerAddress);
+        if (hasLostEvents) {
+            applicationMessages.publisher().announceLoss();
+        }
+        rejoin();
+    }
+
+    /**
+     * Notices if the machine has slept, and treats the sleep as a pause. Call it before each input.
+     *
+     * @param wallClockMillis the current time, as from {@link System#currentTimeMillis}
+     */
+    public void compareClocks(long nowNanos, long wallClockMillis) {
+        long sleptNanos =
+                TimeUnit.MILLISECONDS.toNanos(
+                        context.timers().compareClocks(nowNanos, wallClockMillis));
+        if (sleptNanos > PAUSE_THRESHOLD_NANOS) {
+            paused(sleptNanos);
+        }
+    }
+
+    /**
+     * Handles a packet. Returns whether it was a live member's ping for this process.
+     *
+     * @param bytes read from position to limit; not kept
+     */
+    public boolean receive(long nowNanos, TransportKind transport, Address from, ByteBuffer bytes) {
+        setTime(nowNanos);
+        if (isDrainingOldPackets) {
+            context.reject(from, Rejection.STALE);
+            return false;
+        }
+        Packet packet = packetHandler.read(transport, from, bytes);
+        if (packet != null) {
+            packetHandler.merge(packet);
+            applyMemberChanges();
+            packetHandler.answer(packet);
+            propagation.handle(packet);
+        }
+        applyMemberChanges();
+        return packet != null && packetHandler.isPingOfMember(packet);
+    }
+
+    /**
+     * Answers a read-only client, which is not a member. Changes nothing.
+     *
+     * @return the packets of the answer; none if the request is invalid
+     */
+    public List<ByteBuffer> answerReader(
+            long nowNanos, Address from, ByteBuffer request, NodeMemory memory) {
+        setTime(nowNanos);
+        return packetHandler.answerReader(from, request, memory);
+    }
+
+    /** Runs all timers that are due. */
+    public void advance(long nowNanos) {
+        setTime(nowNanos);
+        isDrainingOldPackets = false;
+        while (context.timers().fireNext()) {
+            applyMemberChanges();
+        }
+    }
+
+    /** Passes each change of a member to the parts of the protocol, then to the listeners. */
+    private void applyMemberChanges() {
+        MemberChange change;
+        while ((change = membership.members().nextChange()) != null) {
+            gossiper.memberChanged(change); // gossip the change
+            failureDetector.memberChanged(change); // start, shorten or end the suspicion
+            sync.memberChanged(change); // keep the seed up to date
+            joiner.memberChanged(change); // look for lost members
+            applicationMessages.memberChanged(change); // bring new members up to date
+            Member before = change.before();
+            Member after = change.after();
+            if (!Objects.equals(before, after)) {
+                context.listeners().notify(l -> l.memberChanged(before, after));
+            }
+        }
+    }
+
+    /** Handles what happened to a TCP connection that this node opened. */
+    public void tcpChanged(long nowNanos, Address to, TcpOutcome outcome) {
+        setTime(nowNanos);
+        failureDetector.tcpChanged(to, outcome);
+        applyMemberChanges();
+    }
+
+    /** When to call {@link #advance} next, or {@link Timers#NO_DEADLINE}. */
+    public long nextDeadlineNanos() {
+        return context.timers().nextDeadlineNanos();
+    }
+
+    /** Replaces the addresses at which the node looks for the cluster. */
+    public void setSeeds(long nowNanos, List<Address> seeds) {
+        setTime(nowNanos);
+        joiner.setSeeds(seeds);
+    }
+
+    /**
+     * Replaces the instances that this node serves.
+     *
+     * @throws IllegalArgumentException if they are too many or too large; nothing changes then
+     */
+    public void setInstances(long nowNanos, List<Instance> instances) {
+        setTime(nowNanos);
+        membership.localMember().setInstances(instances);
+        applyMemberChanges();
+    }
+
+    /**
+     * Calls {@link SwimListener#visibilityWaitEnded} when a fraction of the other live members has
+     * this node's latest metadata, or after the timeout. Does not block.
+     *
+     * @param waitId identifies this wait in the callback
+     * @param fraction 0 (nobody) to 1 (all)
+     */
+    public void awaitVisible(long nowNanos, long waitId, double fraction, long timeoutNanos) {
+        setTime(nowNanos);
+        propagation.await(waitId, fraction, timeoutNanos);
+    }
+
+    /** Probes a member now, for example because a call to it failed. */
+    public void checkNow(long nowNanos, Address address) {
+        setTime(nowNanos);
+        failureDetector.checkNow(address);
+    }
+
+    /** Tells a live member that this node could not connect to one of its instances. */
+    public void sendUnreachable(long nowNanos, NodeId owner, String host, int port) {
+        setTime(nowNanos);
+        if (membership.members().getLive(owner) != null) {
+            sender.send(TransportKind.UDP, owner, new Message.Unreachable(host, port));
+        }
+    }
+
+    /** Publishes an event to all live members, this node included. */
+    public void publish(long nowNanos, String name, byte[] payload) {
+        setTime(nowNanos);
+        applicationMessages.publish(name, payload);
+    }
+
+    /**
+     * Sends a question to the given members. Calls {@link SwimListener#answerReceived} for each
+     * answer, and then {@link SwimListener#questionEnded}.
+     *
+     * @param question its sequence number must be unique on this node
+     */
+    public void ask(long nowNanos, Message.Question question, List<NodeId> to, long timeoutNanos) {
+        setTime(nowNanos);
+        applicationMessages.questions().ask(question, to, timeoutNanos);
+    }
+
+    /**
+     * Sends the application's answer to the node that asked a question. Call it after {@link
+     * SwimListener#questionReceived}.
+     */
+    public void answer(long nowNanos, NodeId asker, Message.Answer answer) {
+        setTime(nowNanos);
+        applicationMessages.questions().answer(asker, answer);
+    }
+
+    /**
+     * Starts leaving the cluster. Calls {@link SwimListener#leaveCompleted} once all copies of the
+     * leave message are sent. The node stops probing and syncing, but still answers requests.
+     *
+     * @param waitNanos maximum time to wait first, until the members have confirmed this node's
+     *     events
+     */
+    public void leave(long nowNanos, long waitNanos) {
+        setTime(nowNanos);
+        departure.start(waitNanos);
+        applyMemberChanges();
+    }
+
+    /** Memory of this node's events that members are still fetching, in bytes. */
+    public long eventBacklogBytes() {
+        return applicationMessages.publisher().backlogBytes(joiner.expectsMembers());
+    }
+
+    /** This node's own id. */
+    public NodeId self() {
+        return membership.members().self().id();
+    }
+
+    /** All members that this node knows, itself first. Dead ones are remembered for a while. */
+    public List<Member> members() {
+        return membership.members().snapshots();
+    }
+
+    /** Whether this node has just started, and expects to learn of further members. */
+    public boolean expectsMembers() {
+        return joiner.expectsMembers();
+    }
+
+    /** How far this node has joined the cluster. */
+    public Join.State joinState() {
+        return membership.members().join().state();
+    }
+
+    /** Number of other live members. */
+    public int peers() {
+        return membership.members().live().size();
+    }
+
+    /** Hash of the live members and their metadata. Nodes that agree have equal hashes. */
+    public long viewHash() {
+        return membership.members().viewHash();
+    }
+
+    /** How unreliable this node considers itself: 0 is healthy, higher is worse. */
+    public int localHealth() {
+        return failureDetector.localHealth();
+    }
+
+    /** Whether this node seems cut off. If so, missing replies do not make members DEAD. */
+    public boolean isIsolated() {
+        return failureDetector.isIsolated();
+    }
+
+    private void setTime(long nowNanos) {
+        long pauseNanos = context.timers().advanceTo(nowNanos, PAUSE_THRESHOLD_NANOS);
+        if (pauseNanos > 0) {
+            paused(pauseNanos);
+        }
+    }
+
+    private void paused(long pauseNanos) {
+        context.listeners().notify(l -> l.processPaused(pauseNanos));
+        failureDetector.wasPaused();
+        // Join again if others may soon forget members that died during the pause.
+        if (pauseNanos >= context.config().sync().forgetAfter().toNanos() / 2) {
+            isDrainingOldPackets = true;
+            rejoin();
+        }
+    }
+
+    /**
+     * Forgets all members and joins again after a long pause. Otherwise, this node could spread
+     * news of members that died during the pause and that others have already forgotten.
+     */
+    private void rejoin() {
+        membership.members().join().startRejoin();
+        membership.forgetAll();
+        applyMemberChanges();
+
+        joiner.start();
+    }
+}

@@ -1,0 +1,278 @@
+package io.gossipdiscovery.internal.swim.failuredetector;
+
+import io.gossipdiscovery.internal.swim.gossip.PacketSender;
+import io.gossipdiscovery.internal.swim.membership.MemberChange;
+import io.gossipdiscovery.internal.swim.membership.MemberList;
+import io.gossipdiscovery.internal.swim.membership.MemberState;
+import io.gossipdiscovery.internal.swim.membership.Membership;
+import io.gossipdiscovery.internal.swim.membership.Suspicion;
+import io.gossipdiscovery.internal.swim.message.Message;
+import io.gossipdiscovery.internal.swim.message.Packet;
+import io.gossipdiscovery.internal.swim.message.Rumor;
+import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.swim.runtime.SwimContext;
+import io.gossipdiscovery.internal.swim.runtime.TcpOutcome;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.FailureEvidence;
+import io.gossipdiscovery.model.MemberStatus;
+
+/**
+ * Probes one member after the other, one in each interval (SWIM 3.1).
+ *
+ * <p>A failed {@link Probe} makes a member SUSPECT. It is declared dead if it does not refute the
+ * suspicion in time. If a {@link Lifelines lifeline}, an idle TCP connection to a member, closes, a
+ * probe starts at once.
+ */
+public final class FailureDetector {
+    /** Average number of nodes that probe a suspect to verify a reported connection refusal. */
+    static final int VERIFIERS = 10;
+
+    /**
+     * Number of probes per interval while this node is unsure which members are reachable, for
+     * example after it was cut off. Normally there is one probe per interval.
+     */
+    private static final int SEARCH_PROBES = 8;
+
+    /**
+     * Extra probes per interval, sent to members that have answered before. They keep failure
+     * detection fast if a faulty node has filled the member list with nodes that do not exist.
+     */
+    private static final int PROVEN_PROBES = 3;
+
+    /**
+     * If no node confirms or refutes a suspicion, the rumor may have been lost. It is then sent
+     * again to this many random members.
+     */
+    private static final int REPEAT_RECEIVERS = 8;
+
+    /** Average number of nodes that probe a suspect one last time before declaring it dead. */
+    private static final int FINAL_PROBERS = 32;
+
+    private final SwimContext context;
+    private final Membership membership;
+    private final MemberList members;
+    private final PacketSender sender;
+    private final LocalHealth localHealth;
+    private final Isolation isolation;
+    private final Prober prober;
+    private final ProbeOrder probeOrder;
+    private final Lifelines lifelines;
+    private final IndirectProbes indirectProbes;
+
+    public FailureDetector(SwimContext context, Membership membership, PacketSender sender) {
+        this.context = context;
+        this.membership = membership;
+        this.members = membership.members();
+        this.sender = sender;
+        localHealth = new LocalHealth(context);
+        isolation = new Isolation(context, members);
+        prober = new Prober(context, membership, sender, localHealth, isolation);
+        probeOrder = new ProbeOrder(members, context.random());
+        lifelines = new Lifelines(context, members, sender, prober);
+        indirectProbes = new IndirectProbes(context, members, sender);
+    }
+
+    /**
+     * Starts to probe after a random delay, so that nodes started together do not probe together.
+     */
+    public void start() {
+        startPeriodIn(context.random().nextLong(context.config().probe().interval().toNanos()));
+    }
+
+    private void startPeriodIn(long delayNanos) {
+        context.timers().schedule(delayNanos, this::startPeriod);
+    }
+
+    private void startPeriod() {
+        if (membership.localMember().isLeaving()) {
+            return;
+        }
+        long interval = context.config().probe().interval().toNanos();
+        boolean isIsolated = isolation.isIsolated();
+        startPeriodIn(isIsolated ? interval : localHealth.stretch(interval));
+        boolean isSearching = isIsolated || prober.someMembersMayNotExist();
+
+        if (prober.someMembersMayNotExist()) {
+            members.sample(PROVEN_PROBES, member -> member.contact().hasAnswered)
+                    .forEach(prober::probe);
+        }
+        for (int i = 0; i < (isSearching ? SEARCH_PROBES : 1); i++) {
+            MemberState member = probeOrder.next();
+            if (member != null) {
+                prober.probe(member);
+            }
+        }
+    }
+
+    public void memberChanged(MemberChange change) {
+        if (change.member() == members.self() && change.isRefutation()) {
+            localHealth.worsen(); // a healthy node would not have been suspected (Lifeguard IV-A)
+        }
+        probeOrder.memberChanged(change);
+        lifelines.memberChanged(change);
+        if (change.cause() instanceof Rumor.Suspect report) {
+            Suspicion suspicion = change.member().suspicion();
+            if (suspicion != null) {
+                suspicionChanged(change.member(), suspicion, report);
+            } else { // a later rumor in the same packet ended the suspicion
+                context.listeners().notify(l -> l.memberSuspected(report, 1, 0));
+            }
+        }
+    }
+
+    /** Schedules the timeout of a new suspicion, or reschedules it after a further report. */
+    private void suspicionChanged(MemberState suspect, Suspicion suspicion, Rumor.Suspect report) {
+        boolean isOurs = report.reporter().equals(members.self().id());
+        if (isOurs && suspicion.reporterCount() == 1) {
+            suspicion.stretch(localHealth.stretchFactor());
+            long halfNanos = (suspicion.deadlineNanos() - context.now()) / 2;
+            context.timers().schedule(halfNanos, () -> repeat(suspect, suspicion));
+        }
+        long remainingNanos = Math.max(0, suspicion.deadlineNanos() - context.now());
+        decideIn(remainingNanos, suspect, suspicion);
+        int reporters = suspicion.reporterCount();
+        context.listeners().notify(l -> l.memberSuspected(report, reporters, remainingNanos));
+        if (report.evidence() == FailureEvidence.CONNECTION_REFUSED) {
+            membership.avoid(suspect, suspicion);
+            if (!membership.declareDeadIfProven(suspect, suspicion)) {
+                verifyRefusal(suspect, suspicion);
+            }
+        } else if (suspicion.reporterCount() == 1) {
+            // A refutation needs a round trip.
+            long timeoutNanos = context.config().probe().timeout().toNanos();
+            context.timers()
+                    .schedule(
+                            sender.roundTrips().timeoutNanos(suspect, timeoutNanos),
+                            () -> membership.avoid(suspect, suspicion));
+        }
+    }
+
+    /** Resends a suspicion that nobody has confirmed or refuted, in case it was lost. */
+    private void repeat(MemberState suspect, Suspicion suspicion) {
+        if (suspect.suspicion() == suspicion && suspicion.reporterCount() == 1 && !isIsolated()) {
+            members.sample(REPEAT_RECEIVERS, member -> member.status() == MemberStatus.ALIVE)
+                    .forEach(member -> sender.sendSuspicions(TransportKind.UDP, member.id()));
+        }
+    }
+
+    private void decideIn(long delayNanos, MemberState suspect, Suspicion suspicion) {
+        context.timers().set(suspicion.timer, delayNanos, () -> decide(suspect, suspicion));
+    }
+
+    /**
+     * Called when a suspect has not shown in time that it is alive. Declares it dead if this node's
+     * own probe of it has failed. Otherwise, probes it and decides again later.
+     */
+    private void decide(MemberState suspect, Suspicion suspicion) {
+        if (membership.localMember().isLeaving()) {
+            return;
+        }
+        if (isolation.mayBeIsolated(suspicion.startNanos())) {
+            // Probably this node is cut off, not the suspect. Decide later.
+            decideIn(context.config().probe().interval().toNanos(), suspect, suspicion);
+        } else if (suspect.contact().probeFailedNanos >= suspicion.startNanos()) {
+            if (!isolation.hasAnswerSince(suspicion.startNanos())) {
+                suspicion.doubtFrozen();
+            }
+            boolean isFrozen = suspicion.evidence() == FailureEvidence.FROZEN;
+            membership.declareDead(
+                    suspect, isFrozen ? FailureEvidence.FROZEN : FailureEvidence.NO_REPLY);
+        } else {
+            long probeNanos = prober.timeoutNanos(suspect) * context.config().probe().attempts();
+            long timeoutNanos = context.config().probe().timeout().toNanos();
+            decideIn(probeNanos + timeoutNanos, suspect, suspicion);
+            if (isChosenToProbe()) {
+                prober.probe(suspect);
+            }
+        }
+    }
+
+    /**
+     * Decides whether this node probes a suspect whose timeout has expired. In a large cluster,
+     * only a random subset of nodes does, so that the suspect is not flooded with probes.
+     */
+    private boolean isChosenToProbe() {
+        return members.clusterSize() <= FINAL_PROBERS
+                || prober.someMembersMayNotExist()
+                || context.random().nextInt(members.clusterSize()) < FINAL_PROBERS;
+    }
+
+    /**
+     * Checks a report that the suspect refused a TCP connection, because a second refusal proves it
+     * dead. To avoid a flood of probes, only about {@link #VERIFIERS} random nodes probe the
+     * suspect.
+     */
+    private void verifyRefusal(MemberState suspect, Suspicion suspicion) {
+        if (suspect.contact().hasAcceptedTcp
+                && !suspicion.isRefusedReporter(members.self().id())
+                && context.random().nextInt(members.clusterSize()) < VERIFIERS) {
+            prober.probeWithTcp(suspect);
+        }
+    }
+
+    /** Handles replies to probes and requests for indirect probes. Ignores all other messages. */
+    public void handle(Packet packet) {
+        Message message = packet.message();
+        if (message instanceof Message.Ack ack) {
+            MemberState member = members.getLive(packet.sender());
+            if (member != null && packet.transport() == TransportKind.TCP) {
+                member.contact().hasAcceptedTcp = true; // a TCP ack means that a TCP ping arrived
+            }
+            if (member != null && packet.transport() == TransportKind.UDP) {
+                measure(member, ack);
+            }
+            prober.handleAck(packet, ack.sequence());
+            indirectProbes.handleAck(ack.sequence());
+        } else if (message instanceof Message.Nack nack) {
+            prober.handleNack(packet.sender(), nack.sequence());
+        } else if (message instanceof Message.Replaced replaced) {
+            prober.handleReplaced(packet.sender(), replaced);
+        } else if (message instanceof Message.PingRequest request) {
+            indirectProbes.handleRequest(packet, request);
+        }
+    }
+
+    /**
+     * Measures a round trip. After a late reply, pings again to tell a slow member from one that
+     * was only paused. Otherwise, its next pause would be noticed late.
+     */
+    private void measure(MemberState member, Message.Ack ack) {
+        if (sender.roundTrips().ackReceived(member.id(), ack.sequence())) {
+            sender.pingWithoutProbe(member, false);
+        }
+    }
+
+    public void tcpChanged(Address to, TcpOutcome outcome) {
+        switch (outcome) {
+            case ACCEPTED -> prober.tcpAccepted(to);
+            case REFUSED -> prober.tcpRefused(to);
+            case LIFELINE_BROKEN -> lifelines.broken(to);
+        }
+    }
+
+    /** Probes a member now, for example because a call to it failed. */
+    public void checkNow(Address address) {
+        MemberState member = members.get(address);
+        if (member != null && member.isLive() && member != members.self()) {
+            prober.probe(member);
+        }
+    }
+
+    /** Records a pause of this process, which lengthens probe timeouts for a while. */
+    public void wasPaused() {
+        localHealth.worsen();
+    }
+
+    /** How unreliable this node considers itself: 0 is healthy, higher is worse. */
+    public int localHealth() {
+        return localHealth.score();
+    }
+
+    /**
+     * Returns whether this node seems to have lost contact with all peers. Its own network may have
+     * failed then, so it does not declare members dead for failing to reply.
+     */
+    public boolean isIsolated() {
+        return isolation.isIsolated();
+    }
+}

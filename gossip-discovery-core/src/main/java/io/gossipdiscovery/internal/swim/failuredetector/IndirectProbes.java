@@ -1,0 +1,90 @@
+package io.gossipdiscovery.internal.swim.failuredetector;
+
+import io.gossipdiscovery.config.ProbeConfig;
+import io.gossipdiscovery.internal.swim.gossip.PacketSender;
+import io.gossipdiscovery.internal.swim.gossip.RoundTrips;
+import io.gossipdiscovery.internal.swim.membership.MemberList;
+import io.gossipdiscovery.internal.swim.message.Message;
+import io.gossipdiscovery.internal.swim.message.Packet;
+import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.swim.runtime.SwimContext;
+import io.gossipdiscovery.model.NodeId;
+
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Pings members on behalf of other nodes and forwards the replies. If the target does not reply in
+ * time, sends a nack, which shows the requester that its own network works (Lifeguard IV-A).
+ */
+final class IndirectProbes {
+    /**
+     * Other nodes can ask this node to ping a member for them. At most this many such requests can
+     * be pending, and further ones are rejected.
+     */
+    static final int CAPACITY = 1024;
+
+    private final SwimContext context;
+    private final MemberList members;
+    private final PacketSender sender;
+    private final Map<Long, Request> requests = new HashMap<>();
+
+    IndirectProbes(SwimContext context, MemberList members, PacketSender sender) {
+        this.context = context;
+        this.members = members;
+        this.sender = sender;
+    }
+
+    /** Pings the target. Rejects the request if the requester or the target is unknown. */
+    void handleRequest(Packet packet, Message.PingRequest asked) {
+        boolean isKnown =
+                members.getLive(packet.sender()) != null
+                        && members.get(asked.target().address()) != null;
+        if (!isKnown || requests.size() >= CAPACITY) {
+            Rejection reason = isKnown ? Rejection.CAPACITY : Rejection.UNKNOWN_MEMBER;
+            context.reject(packet.from(), reason);
+            return;
+        }
+        long sequence = context.random().nextLong();
+        requests.put(sequence, new Request(packet.sender(), asked.sequence()));
+        // The nack must arrive before the requester's own timeout. A later reply is passed on, too.
+        long timeoutNanos = context.config().probe().timeout().toNanos();
+        context.timers().schedule(timeoutNanos * 4 / 5, () -> sendNack(sequence));
+        context.timers().schedule(longestProbeNanos(), () -> requests.remove(sequence));
+        Message ping = sender.ping(asked.target(), sequence);
+        sender.send(TransportKind.UDP, asked.target(), ping);
+    }
+
+    /** Returns how long a requester may wait, if its timeouts are stretched to their limit. */
+    private long longestProbeNanos() {
+        ProbeConfig config = context.config().probe();
+        int stretch = Math.max(config.healthCeiling(), RoundTrips.MAX_TIMEOUTS);
+        return config.timeout().toNanos() * stretch * config.attempts();
+    }
+
+    void handleAck(long sequence) {
+        Request request = requests.remove(sequence);
+        if (request != null) {
+            Message ack = sender.ack(request.requester, request.sequence);
+            sender.send(TransportKind.UDP, request.requester, ack);
+        }
+    }
+
+    private void sendNack(long sequence) {
+        Request request = requests.get(sequence);
+        if (request != null) {
+            Message nack = new Message.Nack(request.sequence);
+            sender.send(TransportKind.UDP, request.requester, nack);
+        }
+    }
+
+    /**
+     * Another node's request to ping a member for it, kept while this node waits for that member's
+     * reply.
+     *
+     * @param sequence the sequence number of the requester's own probe, which the answer must
+     *     repeat
+     */
+    private record Request(NodeId requester, long sequence) {}
+}

@@ -1,0 +1,156 @@
+package io.gossipdiscovery.internal.swim.failuredetector;
+
+import io.gossipdiscovery.internal.swim.gossip.PacketSender;
+import io.gossipdiscovery.internal.swim.membership.MemberChange;
+import io.gossipdiscovery.internal.swim.membership.MemberList;
+import io.gossipdiscovery.internal.swim.membership.MemberState;
+import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.swim.runtime.SwimContext;
+import io.gossipdiscovery.internal.swim.runtime.Timers.Timer;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.NodeId;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Detects crashes through idle TCP connections (lifelines), like FD_SOCK in JGroups. Members are
+ * ordered in a ring by address hash, and each connects to its successors. When a process ends, the
+ * kernel closes its connections within milliseconds.
+ *
+ * <p>A closed connection does not prove a failure, but triggers an immediate probe.
+ */
+final class Lifelines {
+    /**
+     * After a member joins or leaves, this node waits this long before it chooses again which
+     * members to monitor by TCP. Several changes are then handled together.
+     */
+    static final long UPDATE_DELAY_NANOS = 250_000_000L;
+
+    /**
+     * During a burst of joins, choosing which members to monitor is delayed further, by this time
+     * multiplied by the cluster size.
+     */
+    private static final long GROWTH_DELAY_NANOS = 10_000_000L;
+
+    /**
+     * Maximum time to wait for a burst of joins to end before choosing which members to monitor.
+     */
+    private static final long MAX_GROWTH_NANOS = 30_000_000_000L;
+
+    /**
+     * Delay before reopening a broken TCP connection that was kept open to detect crashes. A change
+     * in the member list may cause it to be reopened sooner.
+     */
+    static final long REOPEN_DELAY_NANOS = 10_000_000_000L;
+
+    private final SwimContext context;
+    private final MemberList members;
+    private final PacketSender sender;
+    private final Prober prober;
+
+    /** Maximum number of members monitored through idle TCP connections. 0 disables this. */
+    private final int count;
+
+    /**
+     * The id of the member to which each connection was opened. A member that restarts at the same
+     * address gets a new id, which shows that its connection must be replaced.
+     */
+    private final Map<Address, NodeId> open = new LinkedHashMap<>();
+
+    private final Timer update = new Timer();
+
+    /** Time of the first join or departure that {@link #update()} has not handled yet. */
+    private long firstChangeNanos;
+
+    Lifelines(SwimContext context, MemberList members, PacketSender sender, Prober prober) {
+        this.context = context;
+        this.members = members;
+        this.sender = sender;
+        this.prober = prober;
+        this.count = context.config().probe().lifelines();
+    }
+
+    /**
+     * If a member has come or gone, schedules an update of the TCP connections that detect crashes.
+     */
+    void memberChanged(MemberChange change) {
+        if (count == 0 || !change.isArrivalOrDeparture()) {
+            return;
+        }
+        if (change.member() == members.self() && !members.self().isLive()) {
+            // Tell the watchers that this node is leaving, so that they do not probe it.
+            neighbours(false).forEach(watcher -> sender.sendOwnStatus(watcher.id()));
+            return;
+        }
+        if (!update.isSet()) {
+            firstChangeNanos = context.now();
+            updateIn(UPDATE_DELAY_NANOS);
+        }
+        boolean mayWait = context.now() - firstChangeNanos < MAX_GROWTH_NANOS;
+        if (members.join().isGrowing() && change.before() == null && mayWait) {
+            updateIn(2 * UPDATE_DELAY_NANOS + GROWTH_DELAY_NANOS * members.clusterSize());
+        }
+    }
+
+    private void updateIn(long delayNanos) {
+        context.timers().set(update, delayNanos, this::update);
+    }
+
+    private void update() {
+        List<MemberState> neighbours = members.self().isLive() ? neighbours(true) : List.of();
+        for (NodeId target : List.copyOf(open.values())) {
+            MemberState member = members.getLive(target);
+            if (member == null || !neighbours.contains(member)) {
+                open.remove(target.address());
+                sender.closeLifeline(target);
+            }
+        }
+        for (MemberState member : neighbours) {
+            if (open.putIfAbsent(member.address(), member.id()) == null) {
+                member.contact().traffic(TransportKind.TCP).unansweredNanos = context.now();
+                sender.openLifeline(member.id());
+            }
+        }
+    }
+
+    /** Handles a closed or failed connection: probes the member and schedules a reconnect. */
+    void broken(Address to) {
+        NodeId target = open.remove(to);
+        if (target != null) {
+            context.timers().schedule(REOPEN_DELAY_NANOS, this::update);
+            MemberState member = members.getLive(target);
+            if (member != null) {
+                prober.probeWithTcp(member);
+            }
+        }
+    }
+
+    /**
+     * Returns the live members next to this node on a ring ordered by address hash. Each node
+     * watches the members that follow it for crashes.
+     *
+     * @param isAfter true for the members that this node watches, false for those that watch it
+     */
+    private List<MemberState> neighbours(boolean isAfter) {
+        long own = members.self().ringPosition();
+        Comparator<MemberState> byDistance =
+                Comparator.comparingLong(
+                        member -> {
+                            long distance = member.ringPosition() - own;
+                            // Adding MIN_VALUE sorts the distances as unsigned numbers.
+                            return (isAfter ? distance : -distance) + Long.MIN_VALUE;
+                        });
+        List<MemberState> nearest = new ArrayList<>();
+        while (nearest.size() < Math.min(count, members.live().size())) {
+            members.live().stream()
+                    .filter(member -> !nearest.contains(member))
+                    .min(byDistance)
+                    .ifPresent(nearest::add);
+        }
+        return nearest;
+    }
+}

@@ -1,0 +1,345 @@
+package io.gossipdiscovery.internal.swim.failuredetector;
+
+import io.gossipdiscovery.config.ProbeConfig;
+import io.gossipdiscovery.diagnostics.Explanation.TcpAnswer;
+import io.gossipdiscovery.internal.swim.gossip.PacketSender;
+import io.gossipdiscovery.internal.swim.membership.MemberList;
+import io.gossipdiscovery.internal.swim.membership.MemberState;
+import io.gossipdiscovery.internal.swim.membership.Membership;
+import io.gossipdiscovery.internal.swim.message.Message;
+import io.gossipdiscovery.internal.swim.message.Packet;
+import io.gossipdiscovery.internal.swim.message.Rumor;
+import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.swim.runtime.ProbeResult;
+import io.gossipdiscovery.internal.swim.runtime.SwimContext;
+import io.gossipdiscovery.internal.swim.runtime.Timers;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.FailureEvidence;
+import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.model.NodeId;
+
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Runs the probes. The first attempt is a ping by UDP. Later ones also ask other members to ping
+ * the target, and the last one tries TCP as well. If nothing is answered, the target becomes
+ * SUSPECT.
+ */
+final class Prober {
+    /**
+     * A member that refuses a TCP connection may still be alive and reply by UDP. The minimum wait
+     * for that reply is the probe timeout divided by this number.
+     */
+    static final int MIN_REFUSAL_WAIT_DIVISOR = 5;
+
+    /**
+     * If at most this many members have recently refused TCP connections, they have probably
+     * crashed. If more have, the cause may be a firewall.
+     */
+    private static final int MAX_REFUSALS = 2;
+
+    /**
+     * If at most this fraction of the live peers refuse TCP connections, each refusal is evidence
+     * of a crash. More refusals may point to a firewall instead.
+     */
+    private static final double MAX_REFUSED_SHARE = 0.2;
+
+    /**
+     * If many members refuse TCP connections, the cause may be a firewall rather than crashes. A
+     * refusal then counts as evidence of a crash only if at least this many members still answer
+     * probes.
+     */
+    private static final int NEEDED_ANSWERS = 2;
+
+    /** Number of probe intervals that {@link #isRefusalCredible} looks back. */
+    private static final int RECENT_INTERVALS = 2;
+
+    private final SwimContext context;
+    private final ProbeConfig config;
+    private final Membership membership;
+    private final MemberList members;
+    private final PacketSender sender;
+    private final LocalHealth localHealth;
+    private final Isolation isolation;
+    private final Map<Long, Probe> bySequence = new HashMap<>();
+    private final Map<NodeId, Probe> byTarget = new HashMap<>();
+
+    /**
+     * Time of the last failed probe of a member that has never answered. Such a member may not
+     * exist at all, because a faulty node can spread false addresses.
+     */
+    private long unprovenFailedNanos = Timers.NEVER;
+
+    Prober(
+            SwimContext context,
+            Membership membership,
+            PacketSender sender,
+            LocalHealth localHealth,
+            Isolation isolation) {
+        this.context = context;
+        this.config = context.config().probe();
+        this.membership = membership;
+        this.members = membership.members();
+        this.sender = sender;
+        this.localHealth = localHealth;
+        this.isolation = isolation;
+    }
+
+    /** Probes a member now, unless a probe of this member is running. */
+    void probe(MemberState member) {
+        if (!membership.localMember().isLeaving() && !byTarget.containsKey(member.id())) {
+            Probe probe = new Probe(member, context.random().nextLong(), context.now());
+            bySequence.put(probe.sequence, probe);
+            byTarget.put(probe.target, probe);
+            nextAttempt(probe);
+        }
+    }
+
+    /** Probes a member by UDP and TCP at once, so that a refused connection reveals a crash. */
+    void probeWithTcp(MemberState member) {
+        probe(member);
+        Probe probe = byTarget.get(member.id());
+        if (probe != null && context.now() - probe.tcpSentNanos >= minRefusalWaitNanos()) {
+            pingByTcp(probe);
+        }
+    }
+
+    /** Starts the next attempt. If all have timed out, the probe has failed. */
+    private void nextAttempt(Probe probe) {
+        if (isObsolete(probe)) {
+            end(probe);
+            return;
+        }
+        if (probe.attempts == config.attempts()) {
+            if (mayBeOwnFault(probe) && !probe.isConfirmedByHelpers()) {
+                localHealth.worsen(); // perhaps this node is the faulty one (Lifeguard IV-A)
+            }
+            boolean isFrozen = probe.tcp == TcpAnswer.ACCEPTED;
+            fail(probe, isFrozen ? FailureEvidence.FROZEN : FailureEvidence.NO_REPLY);
+            return;
+        }
+
+        context.timers().set(probe.timer, timeoutNanos(probe.member), () -> nextAttempt(probe));
+        probe.attempts++;
+        pingByUdp(probe);
+        if (probe.attempts > 1) {
+            askHelpers(probe);
+        }
+        if (probe.attempts == config.attempts()) {
+            pingByTcp(probe); // last attempt only: TCP needs more packets than UDP
+        }
+    }
+
+    /**
+     * Returns how long to wait for the reply to a ping. It is longer than the setting if this node
+     * is unhealthy or busy, or if replies take long. The longest of these counts.
+     */
+    long timeoutNanos(MemberState member) {
+        long ownNanos =
+                Math.max(
+                        localHealth.stretch(config.timeout().toNanos()),
+                        context.timers().busyNanos());
+        return sender.roundTrips().timeoutNanos(member, ownNanos);
+    }
+
+    private void pingByUdp(Probe probe) {
+        probe.member.contact().traffic(TransportKind.UDP).unansweredNanos = context.now();
+        sender.send(TransportKind.UDP, probe.target, sender.ping(probe.target, probe.sequence));
+    }
+
+    private void pingByTcp(Probe probe) {
+        probe.tcpSentNanos = context.now();
+        probe.tcp = probe.tcp == null ? TcpAnswer.NO_ANSWER : probe.tcp;
+        sender.send(TransportKind.TCP, probe.target, sender.ping(probe.target, probe.sequence));
+    }
+
+    private void askHelpers(Probe probe) {
+        for (MemberState helper :
+                members.sample(
+                        config.helpers(),
+                        member ->
+                                member != probe.member && member.status() == MemberStatus.ALIVE)) {
+            Message request = new Message.PingRequest(probe.sequence, probe.target);
+            sender.send(TransportKind.UDP, helper.id(), request);
+            if (!probe.nacks.contains(helper.id())) {
+                probe.silentHelpers.add(helper);
+            }
+        }
+    }
+
+    private void fail(Probe probe, FailureEvidence evidence) {
+        end(probe);
+        ProbeResult result = probe.result(null, evidence, context.now());
+        context.listeners().notify(l -> l.probeEnded(result));
+        probe.member.contact().probeFailedNanos = context.now();
+        if (!probe.targetExists()) {
+            unprovenFailedNanos = context.now();
+        }
+        NodeId self = members.self().id();
+        membership.merge(
+                new Rumor.Suspect(probe.target, probe.member.incarnation(), self, evidence), true);
+        // FROZEN counts too: to a node that receives nothing on its port, all others look frozen.
+        boolean isUnanswered = evidence != FailureEvidence.CONNECTION_REFUSED;
+        if (isUnanswered && mayBeOwnFault(probe)) {
+            isolation.probeFailed();
+        } else if (isUnanswered) {
+            isolation.doubtfulProbeFailed();
+        }
+    }
+
+    /**
+     * Returns whether a failed probe may mean that this node itself is slow or cut off. If the
+     * target has never replied while other members do, the target is the more likely cause.
+     */
+    private boolean mayBeOwnFault(Probe probe) {
+        return probe.targetExists()
+                || !isolation.hasAnswerSince(probe.startNanos - config.interval().toNanos());
+    }
+
+    /**
+     * Whether a recent probe failed for a member that has never replied. Such a member may not
+     * exist, because a faulty node can gossip made-up members.
+     */
+    boolean someMembersMayNotExist() {
+        long sinceNanos = context.now() - unprovenFailedNanos;
+        return sinceNanos <= 2 * localHealth.stretch(config.interval().toNanos());
+    }
+
+    /** Ends a probe successfully: the target answered, directly or through another member. */
+    void handleAck(Packet packet, long sequence) {
+        Probe probe = bySequence.get(sequence);
+        if (probe == null) {
+            return;
+        }
+        end(probe);
+        probe.member.contact().hasAnswered = true;
+        probe.member.contact().answeredNanos = context.now();
+        probe.member.contact().refusedNanos = Timers.NEVER;
+        probe.member.contact().probeFailedNanos = Timers.NEVER;
+        if (probe.tcp == TcpAnswer.REFUSED) {
+            // The member is alive, so a firewall refused. Ignore refusals until TCP works again.
+            probe.member.contact().hasAcceptedTcp = false;
+        }
+        localHealth.improve();
+        isolation.probeAnswered(probe.target);
+        ProbeResult result = probe.result(packet, null, context.now());
+        context.listeners().notify(l -> l.probeEnded(result));
+    }
+
+    /** Records that a member pinged the target on this node's behalf and got no reply. */
+    void handleNack(NodeId helper, long sequence) {
+        Probe probe = bySequence.get(sequence);
+        if (probe != null && probe.silentHelpers.removeIf(it -> it.id().equals(helper))) {
+            probe.nacks.add(helper);
+        }
+    }
+
+    /**
+     * Handles a reply which says that a new process runs at the probed address. Declares the old
+     * process dead, but only if the reply really comes from that address.
+     */
+    void handleReplaced(NodeId sender, Message.Replaced replaced) {
+        Probe probe = bySequence.get(replaced.sequence());
+        if (probe == null
+                || !probe.target.address().equals(sender.address())
+                || probe.target.generation() != replaced.generation()) {
+            return;
+        }
+        end(probe);
+        if (!isObsolete(probe)) {
+            membership.declareDead(probe.member, FailureEvidence.CONNECTION_REFUSED);
+        }
+    }
+
+    void tcpAccepted(Address address) {
+        MemberState member = members.get(address);
+        if (member == null) {
+            return;
+        }
+        member.contact().hasAcceptedTcp = true;
+        Probe probe = byTarget.get(member.id());
+        if (probe != null && probe.tcp != null) {
+            probe.tcp = TcpAnswer.ACCEPTED;
+        }
+    }
+
+    /**
+     * Handles a refused connection. Firewalls also refuse, so the refusal counts only if the
+     * process accepted a connection earlier and now does not answer by UDP.
+     */
+    void tcpRefused(Address address) {
+        MemberState member = members.get(address);
+        Probe probe = member == null ? null : byTarget.get(member.id());
+        if (probe == null
+                || !probe.member.contact().hasAcceptedTcp
+                || probe.tcp == TcpAnswer.REFUSED) {
+            return;
+        }
+        probe.tcp = TcpAnswer.REFUSED;
+        probe.member.contact().refusedNanos = context.now();
+        // A UDP reply should come within twice the time that the refusal took.
+        boolean wasTried = probe.tcpSentNanos != Timers.NEVER;
+        long roundTripNanos = wasTried ? context.now() - probe.tcpSentNanos : 0;
+        waitForUdpReply(
+                probe, Math.max(minRefusalWaitNanos(), localHealth.stretch(2 * roundTripNanos)));
+        pingByUdp(probe);
+    }
+
+    private long minRefusalWaitNanos() {
+        return localHealth.stretch(config.timeout().toNanos() / MIN_REFUSAL_WAIT_DIVISOR);
+    }
+
+    private void waitForUdpReply(Probe probe, long nanos) {
+        context.timers().set(probe.refusalTimer, nanos, () -> refusalWaitEnded(probe, nanos));
+    }
+
+    private void refusalWaitEnded(Probe probe, long nanos) {
+        if (isObsolete(probe)) {
+            end(probe);
+        } else if (probe.tcp == TcpAnswer.REFUSED && isRefusalCredible()) {
+            fail(probe, FailureEvidence.CONNECTION_REFUSED);
+        } else if (probe.tcp == TcpAnswer.REFUSED) {
+            waitForUdpReply(probe, nanos);
+            members.sample(
+                            NEEDED_ANSWERS,
+                            member ->
+                                    member.status() == MemberStatus.ALIVE
+                                            && !byTarget.containsKey(member.id()))
+                    .forEach(this::probe);
+        }
+    }
+
+    /**
+     * Whether refused connections indicate crashes rather than a firewall or local network fault.
+     * True if only a few members refuse, or if any two members have recently answered probes.
+     */
+    private boolean isRefusalCredible() {
+        long sinceNanos = context.now() - RECENT_INTERVALS * config.interval().toNanos();
+        int refusals = 0;
+        int answers = 0;
+        for (MemberState member : members.all()) {
+            refusals += member.contact().refusedNanos >= sinceNanos ? 1 : 0;
+            answers += member.contact().answeredNanos >= sinceNanos ? 1 : 0;
+        }
+        return answers >= NEEDED_ANSWERS
+                || refusals <= MAX_REFUSALS
+                || refusals <= MAX_REFUSED_SHARE * members.live().size();
+    }
+
+    /**
+     * Returns whether the result of a probe no longer matters: the target has died, left or
+     * restarted since the probe began, or this node is leaving.
+     */
+    private boolean isObsolete(Probe probe) {
+        return membership.localMember().isLeaving()
+                || members.getLive(probe.target) != probe.member;
+    }
+
+    private void end(Probe probe) {
+        probe.timer.cancel();
+        probe.refusalTimer.cancel();
+        bySequence.remove(probe.sequence);
+        byTarget.remove(probe.target);
+    }
+}

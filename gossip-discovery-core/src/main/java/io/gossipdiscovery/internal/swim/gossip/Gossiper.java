@@ -1,0 +1,215 @@
+package io.gossipdiscovery.internal.swim.gossip;
+
+import io.gossipdiscovery.config.DisseminationConfig;
+import io.gossipdiscovery.config.DisseminationMode;
+import io.gossipdiscovery.internal.swim.membership.Join;
+import io.gossipdiscovery.internal.swim.membership.MemberChange;
+import io.gossipdiscovery.internal.swim.membership.MemberList;
+import io.gossipdiscovery.internal.swim.membership.MemberState;
+import io.gossipdiscovery.internal.swim.message.Message;
+import io.gossipdiscovery.internal.swim.message.Rumor;
+import io.gossipdiscovery.internal.swim.message.RumorCodec;
+import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.swim.runtime.SwimContext;
+import io.gossipdiscovery.internal.swim.runtime.Timers.Timer;
+import io.gossipdiscovery.model.FailureEvidence;
+import io.gossipdiscovery.model.Member;
+
+import java.util.List;
+
+/**
+ * Spreads new rumors at regular intervals, and is idle when there are none. What happens in each
+ * interval (a round) depends on the mode:
+ *
+ * <ul>
+ *   <li>Push sends the rumors to random members, a limited number of times each.
+ *   <li>Push-pull also asks one of those members for its rumors.
+ *   <li>Pull asks one random member for rumors, until the member lists match.
+ * </ul>
+ *
+ * <p>Except in pull mode, rumors about this node are also sent directly to many members.
+ */
+public final class Gossiper {
+    /**
+     * Up to this many peers, a node sends news about itself directly to all of them. In a larger
+     * cluster, it tells only some peers, and gossip reaches the rest.
+     */
+    static final int MAX_DIRECT = 128;
+
+    /** Maximum number of leave messages sent in one batch. */
+    private static final int LEAVE_PACKETS = 64;
+
+    /**
+     * Number of bursts of packets in which a leaving node announces that it leaves. The bursts go
+     * through the list of receivers at least twice, in case a packet is lost.
+     */
+    private static final int LEAVE_ROUNDS = 2 * MAX_DIRECT / LEAVE_PACKETS;
+
+    private final SwimContext context;
+    private final DisseminationConfig config;
+    private final MemberList members;
+    private final PacketSender sender;
+    private final Timer round = new Timer();
+    private boolean isLeaving;
+
+    /** Whether the last member list hash received from a peer differed from this node's. */
+    private boolean hasDifferentView;
+
+    /** Whether this node is refuting a suspicion, so its next gossip skips the rate limit. */
+    private boolean isUrgent;
+
+    public Gossiper(SwimContext context, MemberList members, PacketSender sender) {
+        this.context = context;
+        this.config = context.config().dissemination();
+        this.members = members;
+        this.sender = sender;
+    }
+
+    /** Gossips the rumor that caused a member change, if the change is marked for gossip. */
+    public void memberChanged(MemberChange change) {
+        if (!change.mustGossip() || change.cause() == null || isLeaving) {
+            return;
+        }
+        boolean isSelf = change.member() == members.self();
+        // Until this node has joined, news goes to a few members only, so that nodes that start
+        // together do not
+        // flood each other.
+        boolean hasJoined = members.join().state() == Join.State.JOINED;
+        if (members.join().isGrowing() && isArrival(change) && !(isSelf && hasJoined)) {
+            return; // new members spread by sync, which sends far fewer copies than gossip
+        }
+        if (isSelf && change.cause() instanceof Rumor.Left left) {
+            leave(left);
+            return;
+        }
+        isUrgent |= isSelf && change.isRefutation();
+        Rumor news =
+                change.cause() instanceof Rumor.Metadata metadata
+                        ? sender.fitUdp(metadata)
+                        : change.cause();
+        sender.queue().add(news);
+        if (config.mode() != DisseminationMode.PULL) {
+            startRoundWithin(config.eagerDelay().toNanos());
+            // Only metadata itself is large enough to wait for the limit. Its version is not.
+            boolean isWithinLimit = !(news instanceof Rumor.Metadata) || sender.waitNanos() == 0;
+            if (hasJoined && isWithinLimit && (isSelf || isOwnRefusalReport(news))) {
+                announce(news);
+            } else if (news instanceof Rumor.Suspect && isReportedHere(news)) {
+                sender.sendGossip(change.member().id()); // so the suspect can refute at once
+            }
+        }
+    }
+
+    /**
+     * Returns whether the change is part of a member's startup: the member either appears for the
+     * first time or registers its first services.
+     */
+    private static boolean isArrival(MemberChange change) {
+        Member before = change.before();
+        return change.cause() instanceof Rumor.Metadata
+                ? before == null || before.instances().isEmpty()
+                : change.cause() instanceof Rumor.Alive alive && alive.incarnation() == 1;
+    }
+
+    /**
+     * Returns whether the rumor is this node's own report that a member refused a TCP connection.
+     * That is strong evidence of a crash, so it may be sent directly to members as well as
+     * gossiped.
+     */
+    private boolean isOwnRefusalReport(Rumor news) {
+        return isReportedHere(news)
+                && ((Rumor.StatusRumor) news).evidence() == FailureEvidence.CONNECTION_REFUSED;
+    }
+
+    private boolean isReportedHere(Rumor news) {
+        return news instanceof Rumor.StatusRumor status
+                && members.self().id().equals(status.reporter());
+    }
+
+    /**
+     * Sends a rumor directly to all members, or to a random subset in a large cluster. Receivers do
+     * not forward a rumor that went to all members, so it is sent twice in case of packet loss.
+     */
+    private void announce(Rumor news) {
+        boolean isComplete = members.live().size() <= MAX_DIRECT;
+        List<MemberState> receivers =
+                members.sample(isComplete ? MAX_DIRECT : MAX_DIRECT / 2, any -> true);
+        Message message = isComplete ? new Message.Announcement() : new Message.Gossip();
+        send(receivers, message, news);
+        if (isComplete && receivers.size() > config.fanOut()) {
+            context.timers()
+                    .schedule(config.eagerDelay().toNanos(), () -> send(receivers, message, news));
+        }
+    }
+
+    private void send(List<MemberState> receivers, Message message, Rumor news) {
+        List<byte[]> rumors = List.of(RumorCodec.encode(news));
+        for (MemberState member : receivers) {
+            sender.sendRumors(TransportKind.UDP, member.id(), message, rumors, 1);
+        }
+    }
+
+    /** In pull mode, starts asking for rumors if the view hash of a peer differs. */
+    public void peerHashReceived(long viewHash) {
+        hasDifferentView = viewHash != members.viewHash();
+        if (hasDifferentView && config.mode() == DisseminationMode.PULL && !isLeaving) {
+            startRoundWithin(config.interval().toNanos());
+        }
+    }
+
+    private void leave(Rumor.Left left) {
+        isLeaving = true;
+        round.cancel();
+        sender.queue().clear();
+        sender.queue().add(left); // also piggyback the leave message on replies
+        List<MemberState> receivers = members.sample(MAX_DIRECT, any -> true);
+        context.timers().schedule(0, () -> leaveRound(receivers, 0));
+    }
+
+    /** Sends the leave message directly to the next batch of members, as gossip may miss some. */
+    private void leaveRound(List<MemberState> receivers, int round) {
+        if (round == LEAVE_ROUNDS || receivers.isEmpty()) {
+            context.listeners().notify(l -> l.leaveCompleted());
+            return;
+        }
+        long delayNanos = round < LEAVE_ROUNDS - 1 ? config.eagerDelay().toNanos() : 0;
+        context.timers().schedule(delayNanos, () -> leaveRound(receivers, round + 1));
+        for (int i = 0; i < Math.min(LEAVE_PACKETS, receivers.size()); i++) {
+            int next = (round * LEAVE_PACKETS + i) % receivers.size();
+            sender.sendOwnStatus(receivers.get(next).id());
+        }
+    }
+
+    private void startRoundWithin(long delayNanos) {
+        long busyNanos = isUrgent ? 0 : context.timers().busyNanos();
+        context.timers().setWithin(round, Math.max(delayNanos, busyNanos), this::round);
+    }
+
+    private void round() {
+        long waitNanos = isUrgent ? 0 : sender.waitNanos();
+        if (waitNanos > 0) {
+            context.listeners().notify(l -> l.gossipThrottled());
+            startRoundWithin(Math.max(waitNanos, config.interval().toNanos()));
+            return;
+        }
+        isUrgent = false;
+        startRoundWithin(config.interval().toNanos()); // before sending, which may throw
+        boolean isPullOnly = config.mode() == DisseminationMode.PULL;
+        boolean mustPull = config.mode() != DisseminationMode.PUSH;
+        for (MemberState member : members.sample(isPullOnly ? 1 : config.fanOut(), any -> true)) {
+            if (mustPull) {
+                Message pull = new Message.Pull(members.viewHash());
+                sender.send(TransportKind.UDP, member.id(), pull); // carries rumors, too
+                mustPull = false;
+            } else {
+                sender.sendGossip(member.id());
+            }
+        }
+        if (members.live().isEmpty()) {
+            sender.queue().clear(); // members that join later get everything by sync
+        }
+        if (isPullOnly ? !hasDifferentView : sender.queue().isEmpty()) {
+            round.cancel();
+        }
+    }
+}

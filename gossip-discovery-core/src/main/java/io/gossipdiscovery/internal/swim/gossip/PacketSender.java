@@ -1,0 +1,361 @@
+package io.gossipdiscovery.internal.swim.gossip;
+
+import io.gossipdiscovery.config.DisseminationConfig;
+import io.gossipdiscovery.internal.swim.membership.MemberList;
+import io.gossipdiscovery.internal.swim.membership.MemberState;
+import io.gossipdiscovery.internal.swim.message.Message;
+import io.gossipdiscovery.internal.swim.message.Packet;
+import io.gossipdiscovery.internal.swim.message.PacketWriter;
+import io.gossipdiscovery.internal.swim.message.Rumor;
+import io.gossipdiscovery.internal.swim.message.RumorCodec;
+import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.swim.message.WireFormat;
+import io.gossipdiscovery.internal.swim.message.WireVersions;
+import io.gossipdiscovery.internal.swim.runtime.SwimContext;
+import io.gossipdiscovery.internal.swim.runtime.TokenBucket;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.model.NodeId;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.ByteBuffer;
+import java.util.Iterator;
+import java.util.List;
+
+/**
+ * Builds and sends packets, filling spare room with queued rumors (updates about members). If this
+ * node lists the recipient with a status other than ALIVE, the first rumor says so. This lets the
+ * recipient announce that it is still alive (Lifeguard IV-C).
+ */
+public final class PacketSender {
+    /** Bytes reserved in each UDP packet for headers and fixed-size fields. */
+    private static final int MAX_OVERHEAD_BYTES = 200;
+
+    private final SwimContext context;
+    private final DisseminationConfig config;
+    private final MemberList members;
+    private final RumorQueue queue = new RumorQueue();
+    private final PeerVersions peerVersions;
+    private final RoundTrips roundTrips;
+    private final PacketWriter udp;
+    private final PacketWriter tcp;
+
+    /**
+     * Limits the bytes sent per second. Other packets, such as probes, use up the allowance too,
+     * but only gossip is delayed when it runs out.
+     */
+    private final TokenBucket byteLimit;
+
+    public PacketSender(SwimContext context, MemberList members) {
+        this.context = context;
+        this.config = context.config().dissemination();
+        this.members = members;
+        this.peerVersions = new PeerVersions(context.wireVersions(), members);
+        this.roundTrips = new RoundTrips(context, members);
+        String cluster = context.config().cluster();
+        this.udp = new PacketWriter(cluster, config.packetBytes());
+        this.tcp = new PacketWriter(cluster, WireFormat.MAX_TCP_BYTES);
+        int bytes = config.bytesPerSecond();
+        this.byteLimit = new TokenBucket(context.timers(), bytes, bytes, bytes);
+    }
+
+    /** How long the replies to the pings of this node take. */
+    public RoundTrips roundTrips() {
+        return roundTrips;
+    }
+
+    /** Rumors to be sent with the next packets. */
+    RumorQueue queue() {
+        return queue;
+    }
+
+    /** How long gossip must wait because this node has sent too much. */
+    long waitNanos() {
+        return byteLimit.waitNanos(1);
+    }
+
+    /** Bytes available in a UDP packet for its content, such as metadata or a list of nodes. */
+    public int udpRoom() {
+        return config.packetBytes() - MAX_OVERHEAD_BYTES;
+    }
+
+    /** Returns the metadata if it fits in a UDP packet, otherwise a rumor with only the version. */
+    public Rumor fitUdp(Rumor.Metadata metadata) {
+        return metadata.content().length <= udpRoom()
+                ? metadata
+                : new Rumor.MetadataVersion(metadata.about(), metadata.version());
+    }
+
+    public Message.Ping ping(NodeId to, long sequence) {
+        return new Message.Ping(sequence, members.viewHash(), heldVersion(to));
+    }
+
+    public Message.Ack ack(NodeId to, long sequence) {
+        return new Message.Ack(sequence, members.viewHash(), heldVersion(to));
+    }
+
+    private long heldVersion(NodeId owner) {
+        MemberState member = members.get(owner.address());
+        return member != null && member.id().equals(owner) ? member.metadataVersion() : 0;
+    }
+
+    /** Sends a message with rumors to a node. */
+    public void send(TransportKind transport, NodeId to, Message message) {
+        if (transport == TransportKind.UDP && message instanceof Message.Ping ping) {
+            roundTrips.pingSent(to, ping.sequence());
+        }
+        send(transport, to.address(), begin(writer(transport), to, message));
+    }
+
+    /** Answers a packet. A UDP answer goes back to where the packet came from. */
+    public void reply(Packet request, Message message) {
+        NodeId to = request.sender();
+        send(
+                request.transport(),
+                replyAddress(request),
+                begin(writer(request.transport()), to, message));
+    }
+
+    /**
+     * Sends a member a UDP packet whose only purpose is to spread pending rumors. Sends nothing if
+     * there are none.
+     */
+    public void sendGossip(NodeId to) {
+        PacketWriter packet = begin(udp, to, new Message.Gossip());
+        if (packet.hasRumors()) {
+            send(TransportKind.UDP, to.address(), packet);
+        }
+    }
+
+    /** Sends the status of this node, and nothing else. */
+    public void sendOwnStatus(NodeId to) {
+        udp.begin(header(to), new Message.Gossip());
+        addOwnStatus(udp);
+        send(TransportKind.UDP, to.address(), udp);
+    }
+
+    /** Sends the metadata of this node, and nothing else. */
+    public void sendOwnMetadata(NodeId to) {
+        udp.begin(header(to), new Message.Gossip());
+        addOwnMetadata(udp);
+        send(TransportKind.UDP, to.address(), udp);
+    }
+
+    /** Pings whichever node runs at an address, in order to learn its id. */
+    public void pingAddress(TransportKind transport, Address to) {
+        PacketWriter packet = writer(transport);
+        Message ping = new Message.Ping(context.random().nextLong(), members.viewHash(), 0);
+        packet.begin(header(context.wireVersions().lowest(), WireFormat.ANY_GENERATION), ping);
+        send(transport, to, packet);
+    }
+
+    /**
+     * Answers a ping from a node that knows only this node's address, such as a joining node. The
+     * reply contains this node's {@link NodeId}, and is kept small because the source address may
+     * be spoofed.
+     */
+    public void replyWithOwnId(Packet request) {
+        NodeId to = request.sender();
+        PacketWriter packet = writer(request.transport());
+        packet.begin(header(to), new Message.Pull(members.viewHash()));
+        addStatusOfTarget(packet, members.get(to.address()));
+        send(request.transport(), replyAddress(request), packet);
+    }
+
+    /** Remembers which wire versions the sender of a packet speaks. */
+    public void rememberVersions(Packet packet) {
+        peerVersions.remember(packet.header());
+    }
+
+    /** Answers a node that has no wire version in common with this one. */
+    public void sendVersionNotice(Packet request) {
+        PacketWriter packet = writer(request.transport());
+        packet.begin(
+                header(WireVersions.NONE, request.sender().generation()), new Message.Unknown());
+        send(request.transport(), replyAddress(request), packet);
+    }
+
+    /**
+     * Pings a member to learn its view hash, and which version of this node's metadata it holds. A
+     * missing reply raises no suspicion.
+     *
+     * @param includeMetadata whether to attach the latest metadata, in case the member lacks it
+     */
+    public void pingWithoutProbe(MemberState member, boolean includeMetadata) {
+        Message.Ping ping = ping(member.id(), context.random().nextLong());
+        roundTrips.pingSent(member.id(), ping.sequence());
+        udp.begin(header(member.id()), ping);
+        addStatusOfTarget(udp, member);
+        if (includeMetadata) {
+            addOwnMetadata(udp);
+        }
+        send(TransportKind.UDP, member.address(), udp);
+    }
+
+    /**
+     * Sends a sync request.
+     *
+     * @param includeSelf whether to add this node's status and metadata
+     */
+    public void sendSyncRequest(
+            TransportKind transport, NodeId to, Message.SyncRequest request, boolean includeSelf) {
+        PacketWriter packet = writer(transport);
+        packet.begin(header(to), request);
+        if (includeSelf) {
+            addOwnStatus(packet);
+            addOwnMetadata(packet);
+        }
+        send(transport, to.address(), packet);
+    }
+
+    /**
+     * Opens a TCP connection to a member, sends one ping and leaves the connection idle. It breaks
+     * when the member's process ends, so this node notices a crash at once.
+     */
+    public void openLifeline(NodeId to) {
+        ByteBuffer packet = begin(tcp, to, ping(to, context.random().nextLong())).finish();
+        byteLimit.spend(packet.remaining());
+        context.outbox().openLifeline(to.address(), packet);
+    }
+
+    public void closeLifeline(NodeId to) {
+        context.outbox().closeLifeline(to.address());
+    }
+
+    /**
+     * Sends the given encoded rumors, without adding any from the gossip queue. They are split over
+     * at most {@code maxPackets} packets, each of which starts with {@code message}. Rumors that do
+     * not fit are left out.
+     *
+     * @return the number of bytes sent
+     */
+    public long sendRumors(
+            TransportKind transport,
+            NodeId to,
+            Message message,
+            List<byte[]> rumors,
+            int maxPackets) {
+        PacketWriter packet = writer(transport);
+        long bytes = 0;
+        int packets = 0;
+        Iterator<byte[]> rest = rumors.iterator();
+        byte[] next = rest.hasNext() ? rest.next() : null;
+        boolean isWorthSending = next != null || !(message instanceof Message.Gossip);
+        while (packets < maxPackets && isWorthSending) {
+            packet.begin(header(to), message);
+            while (next != null && packet.add(next)) {
+                next = rest.hasNext() ? rest.next() : null;
+            }
+            bytes += send(transport, to.address(), packet);
+            packets++;
+            isWorthSending = next != null;
+        }
+        return bytes;
+    }
+
+    /**
+     * Sends a message of the application without rumors. It does not count towards the limit on
+     * bytes per second, so that it never delays gossip.
+     *
+     * @return the number of bytes sent
+     */
+    public int sendAlone(TransportKind transport, NodeId to, Message message) {
+        PacketWriter packet = writer(transport);
+        packet.begin(header(to), message);
+        return put(transport, to.address(), packet.finish());
+    }
+
+    /**
+     * Sends as many current suspicions as fit into one packet. Suspicions do not affect the member
+     * list hash, so comparing hashes cannot reveal that a peer lacks them.
+     *
+     * @return the number of bytes sent
+     */
+    public long sendSuspicions(TransportKind transport, NodeId to) {
+        List<byte[]> rumors =
+                members.live().stream()
+                        .filter(member -> member.status() == MemberStatus.SUSPECT)
+                        .map(member -> RumorCodec.encode(member.statusRumor(context.now())))
+                        .toList();
+        return sendRumors(transport, to, new Message.Gossip(), rumors, 1);
+    }
+
+    private static Address replyAddress(Packet request) {
+        return request.transport() == TransportKind.UDP
+                ? request.from()
+                : request.sender().address();
+    }
+
+    private Packet.Header header(NodeId to) {
+        return header(peerVersions.versionFor(to), to.generation());
+    }
+
+    private Packet.Header header(int version, long targetGeneration) {
+        return new Packet.Header(
+                version, context.wireVersions(), members.self().id(), targetGeneration);
+    }
+
+    private PacketWriter begin(PacketWriter packet, NodeId to, Message message) {
+        packet.begin(header(to), message);
+        addRumors(packet, members.get(to.address()));
+        return packet;
+    }
+
+    /**
+     * Fills an outgoing packet with queued rumors. A receiver that is unknown or considered dead
+     * gets no queued rumors, only this node's status and the status recorded for the receiver.
+     *
+     * @param target the receiver, or null if it is not a known member
+     */
+    private void addRumors(PacketWriter packet, @Nullable MemberState target) {
+        boolean isIncluded = addStatusOfTarget(packet, target);
+        if (target != null && target.isLive()) {
+            int copies = (int) Math.ceil(Math.log(members.clusterSize())) + config.extraCopies();
+            int lastingCopies = copies + config.extraCopies();
+            queue.fill(packet, copies, lastingCopies, isIncluded ? target.address() : null);
+        } else {
+            addOwnStatus(packet);
+        }
+    }
+
+    /**
+     * If this node knows the packet's recipient as suspect, dead or left, adds that status to the
+     * packet so that the recipient can refute it. Returns whether the status was added.
+     */
+    private boolean addStatusOfTarget(PacketWriter packet, @Nullable MemberState target) {
+        if (target == null || target.status() == MemberStatus.ALIVE) {
+            return false;
+        }
+        target.contact().statusSentNanos = context.now();
+        return packet.add(RumorCodec.encode(target.statusRumor(context.now())));
+    }
+
+    private void addOwnStatus(PacketWriter packet) {
+        packet.add(RumorCodec.encode(members.self().statusRumor(context.now())));
+    }
+
+    private void addOwnMetadata(PacketWriter packet) {
+        packet.add(RumorCodec.encode(fitUdp(members.self().metadataRumor())));
+    }
+
+    private PacketWriter writer(TransportKind transport) {
+        return transport == TransportKind.UDP ? udp : tcp;
+    }
+
+    private int send(TransportKind transport, Address to, PacketWriter writer) {
+        int bytes = put(transport, to, writer.finish());
+        byteLimit.spend(bytes);
+        return bytes;
+    }
+
+    private int put(TransportKind transport, Address to, ByteBuffer packet) {
+        int bytes = packet.remaining();
+        if (transport == TransportKind.UDP) {
+            context.outbox().sendUdp(to, packet);
+        } else {
+            context.outbox().sendTcp(to, packet);
+        }
+        return bytes;
+    }
+}

@@ -1,0 +1,121 @@
+package io.gossipdiscovery.internal.swim.gossip;
+
+import io.gossipdiscovery.internal.common.LruMap;
+import io.gossipdiscovery.internal.swim.membership.Contact;
+import io.gossipdiscovery.internal.swim.membership.MemberList;
+import io.gossipdiscovery.internal.swim.membership.MemberState;
+import io.gossipdiscovery.internal.swim.runtime.SwimContext;
+import io.gossipdiscovery.model.NodeId;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Measures how long members take to answer pings by UDP, and says how long to wait for a reply.
+ *
+ * <p>A reply counts even if its probe has ended. The attempts of a probe share a sequence number,
+ * so a reply is measured from the latest attempt. A lost ping then never looks like a slow member,
+ * and the reply to the last attempt gives the true time.
+ */
+public final class RoundTrips {
+    /** The wait for a reply is this many round trips. */
+    private static final int MARGIN = 2;
+
+    /** No measurement makes a wait longer than this many times {@code probe.timeout}. */
+    public static final int MAX_TIMEOUTS = 8;
+
+    /** Maximum number of unanswered pings that are remembered. The oldest is dropped first. */
+    private static final int MAX_PENDING = 256;
+
+    /** Number of members, the last that have answered, from which other members are estimated. */
+    private static final int RECENT_MEMBERS = 8;
+
+    /** This many of the slowest recent members do not count for the estimate. */
+    private static final int IGNORED_SLOWEST = 2;
+
+    /** If this many members in a row answer slowly, all members are expected to be as slow. */
+    private static final int SLOW_IN_A_ROW = 4;
+
+    private final SwimContext context;
+    private final MemberList members;
+    private final Map<Long, Pending> pending = new LruMap<>(MAX_PENDING);
+
+    /** The latest round trip of each of the members that answered last, newest first. */
+    private final List<Sample> recent = new ArrayList<>();
+
+    private record Pending(NodeId target, long lastSentNanos, int unanswered) {}
+
+    private record Sample(NodeId member, long nanos) {}
+
+    RoundTrips(SwimContext context, MemberList members) {
+        this.context = context;
+        this.members = members;
+    }
+
+    void pingSent(NodeId target, long sequence) {
+        Pending earlier = pending.get(sequence);
+        int unanswered = earlier == null ? 1 : earlier.unanswered + 1;
+        pending.put(sequence, new Pending(target, context.now(), unanswered));
+    }
+
+    /**
+     * Measures an ack that came by UDP. Ignores it unless it comes from the pinged member.
+     *
+     * @return whether the ack came too late, and has lengthened the wait for this member
+     */
+    public boolean ackReceived(NodeId from, long sequence) {
+        Pending ping = pending.get(sequence);
+        MemberState member = members.getLive(from);
+        if (ping == null || member == null || !ping.target.equals(from)) {
+            return false;
+        }
+        long minNanos = context.config().probe().timeout().toNanos();
+        long waitNanos = timeoutNanos(member, minNanos);
+        long nanos = context.now() - ping.lastSentNanos;
+        member.contact().roundTripNanos = nanos;
+
+        if (ping.unanswered > 1) {
+            pending.put(sequence, new Pending(from, ping.lastSentNanos, ping.unanswered - 1));
+        } else {
+            pending.remove(sequence);
+        }
+        recent.removeIf(sample -> sample.member.equals(from));
+        recent.add(0, new Sample(from, nanos));
+        if (recent.size() > RECENT_MEMBERS) {
+            recent.remove(RECENT_MEMBERS);
+        }
+        return nanos > waitNanos && timeoutNanos(member, minNanos) > waitNanos;
+    }
+
+    /**
+     * Returns how long to wait for a reply of a member: {@code minNanos}, or more if it is slow.
+     */
+    public long timeoutNanos(MemberState member, long minNanos) {
+        long nanos = member.contact().roundTripNanos;
+        return nanos == Contact.NOT_MEASURED
+                ? typicalTimeoutNanos(minNanos)
+                : timeoutFor(Math.max(nanos, commonDelayNanos()), minNanos);
+    }
+
+    /** Returns how long to wait for a reply of a member that is like the recent ones. */
+    public long typicalTimeoutNanos(long minNanos) {
+        long[] sorted = recent.stream().mapToLong(Sample::nanos).sorted().toArray();
+        int ignored = Math.min(IGNORED_SLOWEST, sorted.length / 2);
+        return sorted.length == 0
+                ? minNanos
+                : timeoutFor(sorted[sorted.length - 1 - ignored], minNanos);
+    }
+
+    /** Returns the time that even the fastest of the latest replies took. */
+    private long commonDelayNanos() {
+        return recent.size() < SLOW_IN_A_ROW
+                ? 0
+                : recent.stream().limit(SLOW_IN_A_ROW).mapToLong(Sample::nanos).min().orElse(0);
+    }
+
+    private long timeoutFor(long roundTripNanos, long minNanos) {
+        long maxNanos = MAX_TIMEOUTS * context.config().probe().timeout().toNanos();
+        return Math.max(minNanos, Math.min(MARGIN * roundTripNanos, maxNanos));
+    }
+}

@@ -1,0 +1,5 @@
+/** Spreads rumors and builds packets. */
+@NullMarked
+package io.gossipdiscovery.internal.swim.gossip;
+
+import org.jspecify.annotations.NullMarked;

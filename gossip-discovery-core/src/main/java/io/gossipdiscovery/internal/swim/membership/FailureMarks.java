@@ -1,0 +1,87 @@
+package io.gossipdiscovery.internal.swim.membership;
+
+import io.gossipdiscovery.internal.swim.message.Rumor;
+import io.gossipdiscovery.internal.swim.runtime.SwimContext;
+import io.gossipdiscovery.internal.swim.runtime.Timers;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.FailureEvidence;
+import io.gossipdiscovery.model.MemberStatus;
+
+/**
+ * Marks members as flapping or lost, and removes the marks when their time ends. Each node does
+ * this for itself. The marks are not gossiped, and only routing acts on them.
+ */
+final class FailureMarks {
+    private final SwimContext context;
+    private final MemberList members;
+
+    FailureMarks(SwimContext context, MemberList members) {
+        this.context = context;
+        this.members = members;
+    }
+
+    /** Returns whether the rumor ends the member, and missing replies are the only evidence. */
+    static boolean becomesLost(MemberState member, Rumor.StatusRumor rumor) {
+        Suspicion suspicion = member.suspicion;
+        return isNoReply(rumor)
+                && member.id.equals(rumor.about())
+                && (suspicion == null
+                        ? member.lostTimer != null
+                        : suspicion.evidence() == FailureEvidence.NO_REPLY);
+    }
+
+    static boolean isNoReply(Rumor.StatusRumor rumor) {
+        return rumor instanceof Rumor.Dead dead && dead.evidence() == FailureEvidence.NO_REPLY;
+    }
+
+    void startLost(MemberState member) {
+        long endNanos =
+                member.diedOrLeftNanos + context.config().suspicion().isolationTimeout().toNanos();
+        if (endNanos > context.now()) {
+            member.lostTimer =
+                    context.timers().schedule(endNanos - context.now(), () -> endLost(member));
+        }
+    }
+
+    void endLost(MemberState member) {
+        if (member.lostTimer != null) {
+            member.lostTimer.cancel();
+            members.update(member, null, false, () -> member.lostTimer = null);
+        }
+    }
+
+    static boolean isComeback(MemberState member, Rumor.StatusRumor rumor) {
+        boolean isRestart = rumor.about().generation() > member.id.generation();
+        return rumor.status() == MemberStatus.ALIVE
+                && (member.status == MemberStatus.DEAD || isRestart && member.isLive());
+    }
+
+    void addFlapPenalty(MemberState member) {
+        int limit = context.config().suspicion().flapLimit();
+        if (limit == 0 || isOnThisMachine(member.address())) {
+            return;
+        }
+        int returns = member.flapPenalty == null ? 1 : member.flapPenalty.returns() + 1;
+        cancelFlapPenalty(member);
+        Timers.Timer end =
+                context.timers()
+                        .schedule(FlapPenalty.STEADY_NANOS, () -> removeFlapPenalty(member));
+        member.flapPenalty = new FlapPenalty(returns, limit, end);
+    }
+
+    private void removeFlapPenalty(MemberState member) {
+        members.update(member, null, false, () -> member.flapPenalty = null);
+    }
+
+    void cancelFlapPenalty(MemberState member) {
+        if (member.flapPenalty != null) {
+            member.flapPenalty.end().cancel();
+        }
+    }
+
+    /** There, a developer restarts applications on purpose, and each end is noticed at once. */
+    private boolean isOnThisMachine(Address address) {
+        Address self = members.self().address();
+        return address.isLoopback() || address.withPort(self.port()).equals(self);
+    }
+}

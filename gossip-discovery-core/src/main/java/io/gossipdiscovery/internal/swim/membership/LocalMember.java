@@ -1,0 +1,288 @@
+package io.gossipdiscovery.internal.swim.membership;
+
+import io.gossipdiscovery.internal.swim.message.MetadataCodec;
+import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.Rumor;
+import io.gossipdiscovery.internal.swim.message.WireFormat;
+import io.gossipdiscovery.internal.swim.runtime.SwimContext;
+import io.gossipdiscovery.internal.swim.runtime.Timers;
+import io.gossipdiscovery.internal.swim.runtime.Timers.Timer;
+import io.gossipdiscovery.internal.swim.runtime.TokenBucket;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.model.NodeMetadata;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** Publishes this node's own status and metadata. Refutes wrong rumors about this node. */
+public final class LocalMember {
+    /** Maximum number of metadata changes sent per second, on average. */
+    static final double CHANGES_PER_SECOND = 2.5;
+
+    /** Number of metadata changes that may be sent without a pause, for example at startup. */
+    static final int CHANGE_BURST = 4;
+
+    /**
+     * Burst size of the rate limit for urgent metadata changes. A change is urgent if other
+     * applications must stop calling an instance.
+     */
+    static final int URGENT_CHANGE_BURST = 32;
+
+    /**
+     * When this node needs a new id, it raises {@link NodeId#generation} by a random step below
+     * this bound. Randomness keeps two processes from choosing the same id.
+     */
+    private static final int MAX_GENERATION_STEP = 1 << 16;
+
+    private final SwimContext context;
+    private final MemberList members;
+    private final MemberState self;
+    private final TokenBucket changeLimit;
+    private final Reachability reachability;
+    private long generationChangedNanos = Timers.NEVER;
+
+    /** Service instances whose publication the rate limit is delaying, or null if none. */
+    private @Nullable List<Instance> pendingInstances;
+
+    private final Timer pendingTimer = new Timer();
+
+    public LocalMember(SwimContext context, MemberList members) {
+        this.context = context;
+        this.members = members;
+        this.self = members.self();
+        this.reachability = new Reachability(context);
+        this.changeLimit =
+                new TokenBucket(
+                        context.timers(), CHANGES_PER_SECOND, CHANGE_BURST, URGENT_CHANGE_BURST);
+    }
+
+    /** Adds this node to its own list and gossips its metadata. */
+    public void start() {
+        NodeMetadata metadata = NodeMetadata.first(context.config().labels());
+        self.setMetadata(metadata, encode(metadata));
+        members.add(self, self.statusRumor(context.now()), true);
+        gossipMetadata();
+    }
+
+    public Reachability reachability() {
+        return reachability;
+    }
+
+    public boolean isLeaving() {
+        return self.status == MemberStatus.LEFT;
+    }
+
+    /**
+     * Replaces the service instances of this node. Changes are rate-limited: if they come too fast,
+     * sending is delayed and only the latest one is sent.
+     *
+     * @throws IllegalArgumentException if the metadata would be too large
+     */
+    public void setInstances(List<Instance> instances) {
+        if (isLeaving()) {
+            return;
+        }
+        if (metadata().instances().equals(instances)) {
+            pendingInstances = null;
+            return;
+        }
+        encode(metadata().next(instances)); // throws if it is too large
+        boolean isUrgent = mustStopCalls(metadata().instances(), instances);
+        int allowedDebt = isUrgent ? URGENT_CHANGE_BURST - CHANGE_BURST : 0;
+        long waitNanos = changeLimit.waitNanos(1 - allowedDebt);
+        pendingInstances = List.copyOf(instances);
+        pendingTimer.cancel();
+        if (waitNanos == 0) {
+            sendPendingInstances();
+        } else {
+            context.listeners().notify(l -> l.metadataThrottled());
+            context.timers().set(pendingTimer, waitNanos, this::sendPendingInstances);
+        }
+    }
+
+    /**
+     * Returns the version of this node's metadata. If the rate limit is delaying a change, returns
+     * the version that this change will get.
+     */
+    public long latestVersion() {
+        return self.metadataVersion() + (pendingInstances == null ? 0 : 1);
+    }
+
+    /** Sets this node's status to LEFT and gossips it. */
+    public void leave() {
+        if (!isLeaving()) {
+            Rumor.Left left = new Rumor.Left(self.id, self.incarnation, 0);
+            members.update(
+                    self,
+                    left,
+                    true,
+                    () -> {
+                        self.status = MemberStatus.LEFT;
+                        self.diedOrLeftNanos = context.now();
+                    });
+        }
+    }
+
+    /** Refutes a rumor that this node is SUSPECT, DEAD or LEFT, unless nobody can reach it. */
+    public void merge(Rumor.StatusRumor rumor) {
+        if (rumor.about().generation() > self.id.generation()) {
+            takeGenerationAbove(rumor.about().generation());
+        } else if (!isLeaving()
+                && rumor.compareTo(self.id.generation(), self.incarnation, self.status) > 0
+                && reachability.mayRefute()) {
+            refute(rumor);
+        }
+    }
+
+    /**
+     * Returns whether the rumor claims that this node is suspect or gone, although this node has
+     * since announced that it is alive. Always false while this node is leaving.
+     */
+    public boolean hasRefuted(Rumor.StatusRumor rumor) {
+        return rumor.about().equals(self.id)
+                && !isLeaving()
+                && rumor.status() != MemberStatus.ALIVE
+                && rumor.compareTo(self.id.generation(), self.incarnation, self.status) < 0;
+    }
+
+    /**
+     * Handles a rumor about this node's own metadata. It is forged if it has a higher version, or
+     * the present version and another content. This node then publishes a still higher version.
+     */
+    public void merge(Rumor.Metadata rumor) {
+        if (rumor.version() > self.metadataVersion()
+                || rumor.version() == self.metadataVersion() && !self.hasContent(rumor)) {
+            replaceForged(rumor.about(), rumor.version());
+        }
+    }
+
+    /** Handles a version of any member's metadata. Replaces a forged version of this node's. */
+    public void merge(Rumor.MetadataVersion rumor) {
+        if (rumor.version() > self.metadataVersion() && rumor.version() <= WireFormat.MAX_COUNTER) {
+            replaceForged(rumor.about(), rumor.version());
+        }
+    }
+
+    private void replaceForged(NodeId owner, long version) {
+        if (isLeaving() || !owner.equals(self.id)) {
+            return;
+        }
+        if (version < WireFormat.MAX_COUNTER / 2) { // leaves room for later changes
+            write(new NodeMetadata(version + 1, metadata().labels(), metadata().instances()));
+        } else {
+            startGeneration(self.id.generation());
+        }
+    }
+
+    /**
+     * Gives this node a new id if another process at its address had a higher {@link
+     * NodeId#generation}, as after a clock was set back. Peers would otherwise ignore this node.
+     */
+    public void takeGenerationAbove(long generation) {
+        if (generation > self.id.generation()) {
+            startGeneration(generation);
+        }
+    }
+
+    private void refute(Rumor.StatusRumor rumor) {
+        if (rumor.incarnation() >= WireFormat.MAX_COUNTER) {
+            startGeneration(self.id.generation());
+            return;
+        }
+        long incarnation = rumor.incarnation() + 1;
+        context.listeners().notify(l -> l.suspicionRefuted(rumor, incarnation));
+        Rumor.Alive alive = new Rumor.Alive(self.id, incarnation);
+        members.update(self, alive, true, () -> self.incarnation = incarnation);
+    }
+
+    /**
+     * Returns whether a node could still replace an id that has this generation by a higher one.
+     * Only forged ids are too close to {@link NodeId#MAX_GENERATION} for that.
+     */
+    static boolean canBeExceeded(long generation) {
+        return generation <= NodeId.MAX_GENERATION - MAX_GENERATION_STEP;
+    }
+
+    /**
+     * Gives this node a new id, so that other nodes treat it as a restarted process. Does nothing
+     * if the id has already changed within the last probe interval.
+     *
+     * @param above the new {@link NodeId#generation} will be higher than this number
+     */
+    private void startGeneration(long above) {
+        long pauseNanos = context.now() - generationChangedNanos;
+        if (isLeaving() || pauseNanos < context.config().probe().interval().toNanos()) {
+            return;
+        }
+        if (!canBeExceeded(above)) {
+            context.reject(self.address(), Rejection.COUNTER_TOO_HIGH);
+            return;
+        }
+        generationChangedNanos = context.now();
+        NodeId before = self.id;
+        long step = 1 + context.random().nextInt(MAX_GENERATION_STEP - 1);
+        NodeId after = new NodeId(before.address(), above + step);
+        NodeMetadata metadata = new NodeMetadata(1, metadata().labels(), metadata().instances());
+        members.update(
+                self,
+                new Rumor.Alive(after, 1),
+                true,
+                () -> {
+                    self.id = after;
+                    self.incarnation = 1;
+                    self.setMetadata(metadata, encode(metadata));
+                });
+        context.listeners().notify(l -> l.generationChanged(before, after));
+        gossipMetadata();
+    }
+
+    private void sendPendingInstances() {
+        if (pendingInstances != null && !isLeaving()) {
+            NodeMetadata next = metadata().next(pendingInstances);
+            pendingInstances = null;
+            changeLimit.spend(1);
+            write(next);
+        }
+    }
+
+    private void write(NodeMetadata next) {
+        byte[] encoded = encode(next);
+        members.update(
+                self,
+                new Rumor.Metadata(self.id, next.version(), encoded),
+                true,
+                () -> self.setMetadata(next, encoded));
+    }
+
+    private byte[] encode(NodeMetadata metadata) {
+        return MetadataCodec.encode(metadata, context.wireVersions());
+    }
+
+    private void gossipMetadata() {
+        members.update(self, self.metadataRumor(), true, () -> {});
+    }
+
+    private NodeMetadata metadata() {
+        return Objects.requireNonNull(self.metadata(), "the node has not started");
+    }
+
+    /**
+     * Returns whether other nodes must stop calling an instance, because it was UP and is now
+     * removed or has another status. Such a change is urgent, so a more generous rate limit applies
+     * to it.
+     */
+    private static boolean mustStopCalls(List<Instance> before, List<Instance> after) {
+        Map<Instance.Key, InstanceStatus> next = new HashMap<>();
+        after.forEach(instance -> next.put(instance.key(), instance.status()));
+        return before.stream()
+                .filter(instance -> instance.status() == InstanceStatus.UP)
+                .anyMatch(instance -> next.get(instance.key()) != InstanceStatus.UP);
+    }
+}

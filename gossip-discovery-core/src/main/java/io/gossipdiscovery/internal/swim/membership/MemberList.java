@@ -1,0 +1,226 @@
+package io.gossipdiscovery.internal.swim.membership;
+
+import io.gossipdiscovery.internal.common.LruMap;
+import io.gossipdiscovery.internal.swim.message.Rumor;
+import io.gossipdiscovery.internal.swim.runtime.SwimContext;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.model.NodeId;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+
+/**
+ * All members that this node knows, itself included. Records each change, so that {@code Swim} can
+ * pass it on.
+ */
+public final class MemberList {
+    /** Maximum number of members. Rumors about further ones are rejected. */
+    public static final int CAPACITY = 20_000;
+
+    /**
+     * When a dead member is removed from the list, its address is kept so that this node can
+     * reconnect after a network partition. At most this many addresses are kept.
+     */
+    static final int MAX_FORMER_ADDRESSES = 1_024;
+
+    private final SwimContext context;
+    private final RandomGenerator random;
+    private final Join join;
+    private final Map<Address, MemberState> byAddress = new LinkedHashMap<>();
+    private final List<MemberState> live = new ArrayList<>(); // without this node
+
+    /** The time at which each of the {@link #formerAddresses()} expires. */
+    private final Map<Address, Long> formerAddresses = new LruMap<>(MAX_FORMER_ADDRESSES);
+
+    private final Queue<MemberChange> changes = new ArrayDeque<>();
+    private final MemberState self;
+    private long viewHash;
+
+    /**
+     * Immutable copies of all members, cached for {@link #snapshots()}. An entry is replaced when
+     * its member changes. The list is cleared when a member is removed.
+     */
+    private final List<Member> snapshots = new ArrayList<>();
+
+    /** Creates an empty list. {@link LocalMember#start} adds this node. */
+    public MemberList(SwimContext context, NodeId self) {
+        this.context = context;
+        this.random = context.random();
+        this.join = new Join(context, this);
+        this.self = new MemberState(self, MemberStatus.ALIVE, 1);
+    }
+
+    public MemberState self() {
+        return self;
+    }
+
+    public @Nullable MemberState get(Address address) {
+        return byAddress.get(address);
+    }
+
+    /** Returns the member if its id matches exactly and it is ALIVE or SUSPECT, else null. */
+    public @Nullable MemberState getLive(NodeId id) {
+        MemberState member = get(id.address());
+        return member != null && member.isLive() && member.id().equals(id) ? member : null;
+    }
+
+    /** All members, this node first, then in the order in which they became known. */
+    public Collection<MemberState> all() {
+        return Collections.unmodifiableCollection(byAddress.values());
+    }
+
+    /** Returns an immutable copy of {@link #all}. */
+    public List<Member> snapshots() {
+        if (snapshots.isEmpty()) {
+            byAddress.values().forEach(this::addSnapshot);
+        }
+        return Collections.unmodifiableList(new ArrayList<>(snapshots));
+    }
+
+    private void addSnapshot(MemberState member) {
+        member.snapshotIndex = snapshots.size();
+        snapshots.add(member.snapshot());
+    }
+
+    /** All ALIVE and SUSPECT members except this node, in no particular order. */
+    public List<MemberState> live() {
+        return Collections.unmodifiableList(live);
+    }
+
+    /** Number of ALIVE and SUSPECT members, this node included. */
+    public int clusterSize() {
+        return live.size() + 1;
+    }
+
+    /** Hash of all live members and their metadata. Nodes that agree have equal hashes. */
+    public long viewHash() {
+        return viewHash;
+    }
+
+    /** How far this node has joined the cluster. */
+    public Join join() {
+        return join;
+    }
+
+    /**
+     * Returns the addresses of members that were removed from this list without having left
+     * gracefully. They may still be running behind a network partition, so this node tries them
+     * when it searches for lost peers. An address expires after {@code sync.forget-after}, because
+     * another cluster may get it.
+     */
+    public List<Address> formerAddresses() {
+        formerAddresses.values().removeIf(endNanos -> endNanos <= context.now());
+        return new ArrayList<>(formerAddresses.keySet());
+    }
+
+    /** Adds an address to the {@link #formerAddresses()}. */
+    public void addFormerAddress(Address address) {
+        formerAddresses.put(
+                address, context.now() + context.config().sync().forgetAfter().toNanos());
+    }
+
+    /** Returns up to {@code count} distinct live members that match, chosen at random. */
+    public List<MemberState> sample(int count, Predicate<MemberState> matches) {
+        List<MemberState> sample = new ArrayList<>(count);
+        // A partial Fisher-Yates shuffle in place.
+        for (int i = 0; i < live.size() && sample.size() < count; i++) {
+            swap(i, i + random.nextInt(live.size() - i));
+            if (matches.test(live.get(i))) {
+                sample.add(live.get(i));
+            }
+        }
+        return sample;
+    }
+
+    /** Removes and returns the oldest change that was not handled yet, or null. */
+    public @Nullable MemberChange nextChange() {
+        return changes.poll();
+    }
+
+    boolean isFull() {
+        return byAddress.size() >= CAPACITY;
+    }
+
+    void add(MemberState member, Rumor cause, boolean mustGossip) {
+        if (byAddress.put(member.address(), member) != null) {
+            snapshots.clear();
+        } else if (!snapshots.isEmpty()) {
+            addSnapshot(member);
+        }
+        formerAddresses.remove(member.address());
+        viewHash += member.hash();
+        updateLive(member);
+        changes.add(new MemberChange(member, null, member.snapshot(), cause, mustGossip));
+    }
+
+    /**
+     * Changes a member and queues a {@link MemberChange} to inform the rest of the protocol.
+     *
+     * @param cause the rumor that led to the change, or null if there is none
+     * @param mustGossip whether to pass that rumor on to other nodes
+     * @param change the code that modifies {@code member}
+     */
+    void update(MemberState member, @Nullable Rumor cause, boolean mustGossip, Runnable change) {
+        Member before = member.snapshot();
+        viewHash -= member.hash();
+        change.run();
+        member.snapshot = null;
+        if (!snapshots.isEmpty()) {
+            snapshots.set(member.snapshotIndex, member.snapshot());
+        }
+        viewHash += member.hash();
+        updateLive(member);
+        if (before.metadata().isEmpty() && member.metadata() != null) {
+            join.memberArrived();
+        }
+        changes.add(new MemberChange(member, before, member.snapshot(), cause, mustGossip));
+    }
+
+    void remove(MemberState member) {
+        if (!byAddress.remove(member.address(), member)) {
+            return;
+        }
+        viewHash -= member.hash();
+        removeLive(member);
+        snapshots.clear();
+        if (member.status() != MemberStatus.LEFT) {
+            addFormerAddress(member.address());
+        }
+        changes.add(new MemberChange(member, member.snapshot(), null, null, false));
+    }
+
+    private void updateLive(MemberState member) {
+        if (!member.isLive()) {
+            removeLive(member);
+        } else if (member.liveIndex < 0 && member != self) {
+            member.liveIndex = live.size();
+            live.add(member);
+        }
+    }
+
+    private void removeLive(MemberState member) {
+        if (member.liveIndex >= 0) {
+            swap(member.liveIndex, live.size() - 1);
+            live.remove(live.size() - 1);
+            member.liveIndex = -1;
+        }
+    }
+
+    private void swap(int a, int b) {
+        Collections.swap(live, a, b);
+        live.get(a).liveIndex = a;
+        live.get(b).liveIndex = b;
+    }
+}

@@ -1,0 +1,370 @@
+package io.gossipdiscovery.internal.swim.membership;
+
+import io.gossipdiscovery.config.SyncConfig;
+import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.Rumor;
+import io.gossipdiscovery.internal.swim.message.WireFormat;
+import io.gossipdiscovery.internal.swim.runtime.SwimContext;
+import io.gossipdiscovery.model.FailureEvidence;
+import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.model.NodeMetadata;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
+/**
+ * Merges rumors into the member list (SWIM 4.2). Conflicts are decided by generation (raised on
+ * restart), then incarnation (raised to refute a suspicion), then status. Rumors about this node go
+ * to {@link LocalMember}.
+ */
+public final class Membership {
+    static final long NANOS_PER_SECOND = 1_000_000_000L;
+
+    /**
+     * Seconds to remember a forged death report whose {@link NodeId#generation} is so high that the
+     * real node cannot override it. The node counts as dead until the report is forgotten.
+     */
+    private static final long IRREFUTABLE_SECONDS = 10;
+
+    private final SwimContext context;
+    private final SyncConfig config;
+    private final MemberList members;
+    private final LocalMember localMember;
+    private final MetadataLimit metadataLimit;
+    private final FailureMarks marks;
+    private long lastChangeNanos;
+
+    public Membership(SwimContext context, NodeId self) {
+        this.context = context;
+        this.config = context.config().sync();
+        this.members = new MemberList(context, self);
+        this.localMember = new LocalMember(context, members);
+        this.metadataLimit = new MetadataLimit(context, members);
+        this.marks = new FailureMarks(context, members);
+    }
+
+    public MemberList members() {
+        return members;
+    }
+
+    public LocalMember localMember() {
+        return localMember;
+    }
+
+    /** When a rumor last changed what this node knows about another member. */
+    public long lastChangeNanos() {
+        return lastChangeNanos;
+    }
+
+    /**
+     * Merges a rumor about the status of a member.
+     *
+     * @param mustGossip whether to pass the rumor on if it changes what this node knows
+     */
+    public void merge(Rumor.StatusRumor received, boolean mustGossip) {
+        if (received.incarnation() > WireFormat.MAX_COUNTER) {
+            reject(received, Rejection.COUNTER_TOO_HIGH);
+            return;
+        }
+        if (isAboutSelf(received)) {
+            localMember.merge(received);
+            return;
+        }
+        if (isIrrefutable(received) && received.ageSeconds() >= IRREFUTABLE_SECONDS) {
+            return; // the rumor has expired
+        }
+        MemberState member = members.get(received.about().address());
+        if (member == null) {
+            add(received, mustGossip);
+            return;
+        }
+        Rumor.StatusRumor rumor =
+                received instanceof Rumor.Dead dead && isTooEarly(dead, member)
+                        ? new Rumor.Suspect(
+                                dead.about(), dead.incarnation(), dead.reporter(), dead.evidence())
+                        : received;
+        int order = rumor.compareTo(member.id.generation(), member.incarnation, member.status);
+        if (order > 0) {
+            notifyIfDead(rumor);
+            replace(member, rumor, mustGossip);
+        } else if (order == 0 && rumor instanceof Rumor.Suspect suspect) {
+            confirm(member, suspect);
+        } else if (order == 0 && !FailureMarks.isNoReply(rumor)) {
+            marks.endLost(member);
+        }
+    }
+
+    /**
+     * Returns whether it is too early to believe a rumor that a member is dead. The member must
+     * first be a suspect for a while, unless it has refused connections from two nodes.
+     */
+    private boolean isTooEarly(Rumor.Dead dead, MemberState member) {
+        return member.isLive()
+                && member.id.equals(dead.about())
+                && !isProven(dead, member)
+                && (member.suspicion == null || member.suspicion.isTooEarlyForDead(context.now()));
+    }
+
+    /**
+     * Returns whether a DEAD rumor can be believed at once, because it names two different nodes
+     * whose connections the member refused.
+     */
+    private boolean isProven(Rumor.Dead dead, MemberState member) {
+        NodeId second = dead.secondReporter();
+        return dead.evidence() == FailureEvidence.CONNECTION_REFUSED
+                && second != null
+                && !second.address().equals(dead.reporter().address())
+                && isCredible(dead.reporter(), member)
+                && isCredible(second, member);
+    }
+
+    private boolean isCredible(NodeId reporter, MemberState member) {
+        if (reporter.address().equals(member.address())) {
+            return false;
+        }
+        return !reporter.equals(members.self().id())
+                || member.suspicion != null && member.suspicion.isRefusedReporter(reporter);
+    }
+
+    public void merge(Rumor.Metadata rumor, boolean mustGossip) {
+        if (rumor.version() > WireFormat.MAX_COUNTER) {
+            reject(rumor, Rejection.COUNTER_TOO_HIGH);
+            return;
+        }
+        if (isAboutSelf(rumor)) {
+            localMember.merge(rumor);
+            return;
+        }
+        MemberState known = members.get(rumor.about().address());
+        if (known != null && !known.isReplacedBy(rumor)) {
+            return;
+        }
+        NodeMetadata metadata =
+                ReceivedMetadata.read(
+                        rumor, members.self().address(), reason -> drop(rumor, reason));
+        if (metadata == null) {
+            reject(rumor, Rejection.MALFORMED);
+            return;
+        }
+        MemberState member = findOrAdd(rumor.about());
+        if (member == null) {
+            return;
+        }
+        lastChangeNanos = context.now();
+        int countedBytes = MetadataLimit.countedBytes(metadata, rumor.content().length);
+        if (metadataLimit.hasRoom(member, countedBytes)) {
+            members.update(
+                    member, rumor, mustGossip, () -> member.setMetadata(metadata, rumor.content()));
+        } else {
+            reject(rumor, Rejection.METADATA_LIMIT);
+            metadataLimit.refuse(member, MetadataLimit.Refused.of(rumor, countedBytes));
+        }
+    }
+
+    private boolean isAboutSelf(Rumor rumor) {
+        return rumor.about().address().equals(members.self().address());
+    }
+
+    /**
+     * Returns the member with this id. If it is unknown, adds it as ALIVE first.
+     *
+     * @return null if the member has restarted with a newer id, or if the member list is full
+     */
+    public @Nullable MemberState findOrAdd(NodeId id) {
+        MemberState member = members.get(id.address());
+        if (member == null || id.generation() > member.id.generation()) {
+            merge(new Rumor.Alive(id, 0), false);
+            member = members.get(id.address());
+        }
+        return member != null && member.id.equals(id) ? member : null;
+    }
+
+    /** Declares a member dead based on this node's own probes. */
+    public void declareDead(MemberState member, FailureEvidence evidence) {
+        declareDead(member, members.self().id(), evidence, null);
+    }
+
+    private void declareDead(
+            MemberState member,
+            NodeId reporter,
+            FailureEvidence evidence,
+            @Nullable NodeId secondReporter) {
+        Rumor.Dead dead =
+                new Rumor.Dead(
+                        member.id, member.incarnation, reporter, 0, evidence, secondReporter);
+        context.listeners().notify(l -> l.memberDeclaredDead(dead, true));
+        replace(member, dead, true);
+    }
+
+    /** Marks a suspect so that service calls avoid it, unless the suspicion has ended. */
+    public void avoid(MemberState suspect, Suspicion suspicion) {
+        if (suspect.suspicion == suspicion && !suspicion.isCredible) {
+            members.update(suspect, null, false, () -> suspicion.isCredible = true);
+        }
+    }
+
+    /**
+     * Declares a suspect dead if it refused the TCP connections of two nodes (one in a cluster of
+     * two), which shows that its process has ended. Returns whether it was declared dead.
+     */
+    public boolean declareDeadIfProven(MemberState suspect, Suspicion suspicion) {
+        List<NodeId> reporters = suspicion.refusedReporters();
+        int needed = members.clusterSize() <= 2 ? 1 : Suspicion.REFUSALS_FOR_PROOF;
+        if (reporters.size() < needed) {
+            return false;
+        }
+        NodeId second = reporters.size() > 1 ? reporters.get(1) : null;
+        declareDead(suspect, reporters.get(0), FailureEvidence.CONNECTION_REFUSED, second);
+        return true;
+    }
+
+    /** Forgets all other members. Their addresses are kept, to find the cluster again. */
+    public void forgetAll() {
+        for (MemberState member : List.copyOf(members.all())) {
+            if (member != members.self()) {
+                forget(member);
+            }
+        }
+    }
+
+    private void add(Rumor.StatusRumor rumor, boolean mustGossip) {
+        if (rumor.ageSeconds() >= config.forgetAfter().toSeconds()) {
+            return; // the rumor has expired and must not circulate forever
+        }
+        if (members.isFull() && !forgetOneDead()) {
+            reject(rumor, Rejection.CAPACITY);
+            return;
+        }
+        notifyIfDead(rumor);
+        MemberState member = new MemberState(rumor.about(), rumor.status(), rumor.incarnation());
+        startStatus(member, rumor, config.forgetAfter().toNanos());
+        lastChangeNanos = context.now();
+        members.add(member, rumor, mustGossip && isWorthGossiping(rumor));
+    }
+
+    private void replace(MemberState member, Rumor.StatusRumor rumor, boolean mustGossip) {
+        boolean isComeback = FailureMarks.isComeback(member, rumor);
+        boolean isLost = FailureMarks.becomesLost(member, rumor);
+        // This node may have spread the suspicion, so it also spreads the refutation. Some members
+        // may be unable to receive it from the suspect itself.
+        boolean isRefutation = member.suspicion != null && rumor.status() == MemberStatus.ALIVE;
+        lastChangeNanos = context.now();
+        members.update(
+                member,
+                rumor,
+                (mustGossip || isRefutation) && isWorthGossiping(rumor),
+                () -> {
+                    endStatus(member);
+                    if (!member.id.equals(rumor.about())) {
+                        member.restart(rumor.about());
+                    }
+                    member.status = rumor.status();
+                    member.incarnation = rumor.incarnation();
+                    // Limit the age that the rumor states, so that a dead member stays in the list
+                    // long enough to reject older rumors.
+                    startStatus(member, rumor, config.forgetAfter().toNanos() / 2);
+                    if (isLost) {
+                        marks.startLost(member);
+                    }
+                    if (isComeback) {
+                        marks.addFlapPenalty(member);
+                    }
+                });
+    }
+
+    private void notifyIfDead(Rumor.StatusRumor received) {
+        if (received instanceof Rumor.Dead dead) {
+            context.listeners().notify(l -> l.memberDeclaredDead(dead, false));
+        }
+    }
+
+    /**
+     * Records that a further node suspects the member, and passes that news on. The more nodes
+     * suspect a member, the sooner it is declared dead.
+     */
+    private void confirm(MemberState member, Rumor.Suspect report) {
+        if (member.suspicion != null && member.suspicion.confirm(report)) {
+            members.update(member, report, true, () -> {});
+        }
+    }
+
+    private void startStatus(MemberState member, Rumor.StatusRumor rumor, long maxAgeNanos) {
+        if (rumor instanceof Rumor.Suspect report) {
+            int others = members.live().size() - (member.liveIndex >= 0 ? 1 : 0);
+            member.suspicion =
+                    new Suspicion(context.config().suspicion(), others, report, context.now());
+        }
+        if (!member.isLive()) {
+            member.death = rumor instanceof Rumor.Dead dead ? dead : null;
+            long maxAgeSeconds = maxAgeNanos / NANOS_PER_SECOND;
+            long ageNanos = Math.min(rumor.ageSeconds(), maxAgeSeconds) * NANOS_PER_SECOND;
+            member.diedOrLeftNanos = context.now() - ageNanos;
+            long memoryNanos =
+                    isIrrefutable(rumor)
+                            ? IRREFUTABLE_SECONDS * NANOS_PER_SECOND
+                            : config.forgetAfter().toNanos();
+            member.forgetTimer =
+                    context.timers().schedule(memoryNanos - ageNanos, () -> forget(member));
+        }
+    }
+
+    private void endStatus(MemberState member) {
+        if (member.suspicion != null) {
+            member.suspicion.timer.cancel();
+        }
+        if (member.forgetTimer != null) {
+            member.forgetTimer.cancel();
+        }
+        if (member.lostTimer != null) {
+            member.lostTimer.cancel();
+        }
+        member.suspicion = null;
+        member.death = null;
+        member.lostTimer = null;
+    }
+
+    /**
+     * Returns whether to pass a rumor on. Excludes the placeholder that this node creates for an
+     * unknown sender, and forged rumors that the real member could never correct.
+     */
+    private static boolean isWorthGossiping(Rumor.StatusRumor rumor) {
+        return rumor.incarnation() > 0 && !isIrrefutable(rumor);
+    }
+
+    private static boolean isIrrefutable(Rumor.StatusRumor rumor) {
+        return !LocalMember.canBeExceeded(rumor.about().generation());
+    }
+
+    /**
+     * Makes room by removing a DEAD or LEFT member that never answered this node and so may be
+     * fake. Returns false if there is none.
+     */
+    private boolean forgetOneDead() {
+        if (members.all().size() == members.clusterSize()) {
+            return false; // checked first, so that a flood of unknown members stays cheap
+        }
+        members.all().stream()
+                .filter(member -> !member.isLive() && !member.contact().hasAnswered)
+                .filter(member -> member != members.self())
+                .findFirst()
+                .ifPresent(this::forget);
+        return !members.isFull();
+    }
+
+    private void forget(MemberState member) {
+        members.remove(member); // must run before endStatus, so that listeners get the last status
+        endStatus(member);
+        marks.cancelFlapPenalty(member);
+    }
+
+    private void drop(Rumor.Metadata rumor, String reason) {
+        reject(rumor, Rejection.INVALID_INSTANCE);
+        context.listeners().notify(l -> l.instanceDropped(rumor.about(), reason));
+    }
+
+    private void reject(Rumor rumor, Rejection reason) {
+        context.reject(rumor.about().address(), reason);
+    }
+}

@@ -1,0 +1,185 @@
+package io.gossipdiscovery.internal.swim.membership;
+
+import io.gossipdiscovery.config.SuspicionConfig;
+import io.gossipdiscovery.internal.swim.message.Rumor;
+import io.gossipdiscovery.internal.swim.runtime.Timers.Timer;
+import io.gossipdiscovery.model.FailureEvidence;
+import io.gossipdiscovery.model.NodeId;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The reports that a member is suspect, and the time it has to refute them (Lifeguard IV-B).
+ *
+ * <p>A single reporter may itself be faulty, so the timeout starts long. Each further reporter
+ * shortens it, down to the minimum.
+ */
+public final class Suspicion {
+    /** Number of nodes that must report a refused connection to prove a process has ended. */
+    static final int REFUSALS_FOR_PROOF = 2;
+
+    /** Fires when the suspicion times out. Set by the failure detector. */
+    public final Timer timer = new Timer();
+
+    /**
+     * Whether service calls should avoid the suspect. A report can be wrong, so this is set only
+     * after a refused connection, or once the suspicion has lasted for one probe timeout.
+     */
+    boolean isCredible;
+
+    private final SuspicionConfig config;
+    private final int expectedConfirmations;
+    private final long startNanos;
+    private final List<NodeId> reporters = new ArrayList<>();
+    private final List<NodeId> refusedReporters = new ArrayList<>();
+    private long minimumNanos;
+    private boolean isFrozen;
+
+    /**
+     * Creates a suspicion from the first report.
+     *
+     * @param others number of live members except the suspect and this node
+     */
+    Suspicion(SuspicionConfig config, int others, Rumor.Suspect report, long nowNanos) {
+        this.config = config;
+        // In a small cluster not everybody can confirm, so half of the others are enough.
+        this.expectedConfirmations = Math.min(config.confirmations(), others / 2);
+        this.startNanos = nowNanos;
+        this.minimumNanos = config.minimum().toNanos();
+        reporters.add(report.reporter());
+        addEvidence(report);
+    }
+
+    public long startNanos() {
+        return startNanos;
+    }
+
+    /**
+     * Number of nodes that suspect the member, up to the number needed to confirm the suspicion.
+     */
+    public int reporterCount() {
+        return reporters.size();
+    }
+
+    /**
+     * Gives the suspect more time to show that it is alive, in case this node is the faulty one.
+     * Sets the suspicion timeouts to {@code factor} times the configured values.
+     */
+    public void stretch(int factor) {
+        minimumNanos = config.minimum().toNanos() * factor;
+    }
+
+    /**
+     * Stops counting the suspect as frozen, because no other member replies either. The replies may
+     * be lost on their way to this node.
+     */
+    public void doubtFrozen() {
+        isFrozen = false;
+    }
+
+    /**
+     * Records a further report that the member is suspect. Returns true if the report raises {@link
+     * #reporterCount} or adds evidence, such as a refused connection.
+     */
+    boolean confirm(Rumor.Suspect report) {
+        boolean isNewEvidence = addEvidence(report);
+        boolean isNewReporter =
+                reporters.size() <= expectedConfirmations && !has(reporters, report.reporter());
+        if (isNewReporter) {
+            reporters.add(report.reporter());
+        }
+        return isNewEvidence || isNewReporter;
+    }
+
+    private boolean addEvidence(Rumor.Suspect report) {
+        boolean isNew =
+                switch (report.evidence()) {
+                    case NO_REPLY -> false;
+                    case FROZEN -> !isFrozen;
+                    case CONNECTION_REFUSED ->
+                            refusedReporters.size() < REFUSALS_FOR_PROOF
+                                    && !isRefusedReporter(report.reporter());
+                };
+        isFrozen |= report.evidence() == FailureEvidence.FROZEN;
+        if (isNew && report.evidence() == FailureEvidence.CONNECTION_REFUSED) {
+            refusedReporters.add(report.reporter());
+        }
+        return isNew;
+    }
+
+    /** Returns whether the given node has reported a refused connection to the suspect. */
+    public boolean isRefusedReporter(NodeId node) {
+        return has(refusedReporters, node);
+    }
+
+    /**
+     * Returns up to two nodes that reported that the suspect refused a TCP connection. No more are
+     * kept, because two such reports are enough to declare it dead.
+     */
+    List<NodeId> refusedReporters() {
+        return refusedReporters;
+    }
+
+    /**
+     * Returns the strongest evidence of failure reported so far. A refused connection outranks a
+     * frozen process, which outranks a missing reply.
+     */
+    public FailureEvidence evidence() {
+        if (!refusedReporters.isEmpty()) {
+            return FailureEvidence.CONNECTION_REFUSED;
+        }
+        return isFrozen ? FailureEvidence.FROZEN : FailureEvidence.NO_REPLY;
+    }
+
+    /**
+     * Builds the rumor that tells other nodes of this suspicion. It names the strongest evidence so
+     * far, and one node that suspects the member, preferably one whose connection was refused.
+     */
+    Rumor.Suspect rumor(NodeId suspect, long incarnation) {
+        NodeId reporter = refusedReporters.isEmpty() ? reporters.get(0) : refusedReporters.get(0);
+        return new Rumor.Suspect(suspect, incarnation, reporter, evidence());
+    }
+
+    /**
+     * Returns whether it is too early to believe another node's claim that the suspect is dead. The
+     * suspect first gets time to show that it is alive, and more time if it seems to be only
+     * paused.
+     */
+    boolean isTooEarlyForDead(long nowNanos) {
+        return nowNanos < (isFrozen ? deadlineNanos() : startNanos + minimumNanos / 2);
+    }
+
+    /** Returns the time by which the suspect must refute the suspicion. */
+    public long deadlineNanos() {
+        long maximumNanos = minimumNanos * config.maximumFactor();
+        return startNanos
+                + (isFrozen
+                        ? Math.max(maximumNanos, config.frozenTimeout().toNanos())
+                        : timeoutNanos(
+                                reporters.size() - 1,
+                                expectedConfirmations,
+                                minimumNanos,
+                                maximumNanos));
+    }
+
+    /**
+     * Returns how long a suspect has to prove that it is alive. The time falls logarithmically from
+     * {@code maximum} to {@code minimum} as more nodes confirm the suspicion.
+     *
+     * @param confirmed number of confirmations so far
+     * @param expected number of confirmations at which the minimum is reached; if 0, the minimum
+     *     applies at once
+     */
+    static long timeoutNanos(int confirmed, int expected, long minimum, long maximum) {
+        if (expected < 1) {
+            return minimum;
+        }
+        double share = Math.log(confirmed + 1.0) / Math.log(expected + 1.0);
+        return Math.max(minimum, maximum - (long) ((maximum - minimum) * share));
+    }
+
+    private static boolean has(List<NodeId> nodes, NodeId node) {
+        return nodes.stream().anyMatch(other -> other.address().equals(node.address()));
+    }
+}

@@ -1,0 +1,312 @@
+package io.gossipdiscovery.internal.swim.message;
+
+import io.gossipdiscovery.internal.common.Limits;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.NodeId;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.zip.CRC32C;
+
+/**
+ * Writes values to a buffer, or reads them from it. When writing, each method returns its argument.
+ * When reading, it ignores the argument and returns what it has read. So one expression describes a
+ * format for both directions:
+ *
+ * <pre>{@code
+ * return new Ping(codec.int64(sequence), codec.int64(viewHash), codec.varint(heldVersion));
+ * }</pre>
+ *
+ * <p>Reading checks each length and throws {@link InvalidPacketException}. Writing throws {@link
+ * java.nio.BufferOverflowException} if the buffer is too small.
+ */
+final class Codec {
+    /** The argument to pass when reading a node id or an address. */
+    static final NodeId ANY_NODE = new NodeId(Address.v4(1, 1), 1);
+
+    private final ByteBuffer buffer;
+    private final boolean isReading;
+
+    private Codec(ByteBuffer buffer, boolean isReading) {
+        this.buffer = buffer;
+        this.isReading = isReading;
+    }
+
+    static Codec reader(ByteBuffer in) {
+        return new Codec(in, true);
+    }
+
+    static Codec writer(ByteBuffer out) {
+        return new Codec(out, false);
+    }
+
+    /** Returns the checksum of a packet that starts at index 0 and ends at the limit. */
+    static int checksum(ByteBuffer packet) {
+        CRC32C sum = new CRC32C();
+        int covered = WireFormat.CHECKSUM_AT + Integer.BYTES;
+        sum.update(packet.slice(covered, packet.limit() - covered));
+        return (int) sum.getValue();
+    }
+
+    byte int8(int value) {
+        if (isReading) {
+            return need(1).get();
+        }
+        buffer.put((byte) value);
+        return (byte) value;
+    }
+
+    short int16(int value) {
+        if (isReading) {
+            return need(2).getShort();
+        }
+        buffer.putShort((short) value);
+        return (short) value;
+    }
+
+    int int32(int value) {
+        if (isReading) {
+            return need(4).getInt();
+        }
+        buffer.putInt(value);
+        return value;
+    }
+
+    long int64(long value) {
+        if (isReading) {
+            return need(8).getLong();
+        }
+        buffer.putLong(value);
+        return value;
+    }
+
+    /** One byte, of which only the lowest bit counts. A later release can use the others. */
+    boolean flag(boolean value) {
+        return (int8(value ? 1 : 0) & 1) != 0;
+    }
+
+    int port(int value) {
+        return int16(value) & 0xffff;
+    }
+
+    /** A number that is not negative, in one to nine bytes with seven bits each. */
+    long varint(long value) {
+        if (!isReading) {
+            writeVarint(buffer, value);
+            return value;
+        }
+        long read = 0;
+        for (int shift = 0; shift < 63; shift += 7) {
+            byte group = need(1).get();
+            read |= (long) (group & 0x7f) << shift;
+            if (group >= 0) {
+                return read;
+            }
+        }
+        throw new InvalidPacketException(Rejection.MALFORMED);
+    }
+
+    static void writeVarint(ByteBuffer out, long value) {
+        long rest = value;
+        while ((rest & ~0x7fL) != 0) {
+            out.put((byte) (rest & 0x7f | 0x80));
+            rest >>>= 7;
+        }
+        out.put((byte) rest);
+    }
+
+    private long varint(long value, long maximum) {
+        long copy = varint(value);
+        check(copy <= maximum, Rejection.MALFORMED);
+        return copy;
+    }
+
+    /** The number of an event. At most {@link WireFormat#MAX_COUNTER}, to prevent overflow. */
+    long counter(long value) {
+        return varint(value, WireFormat.MAX_COUNTER);
+    }
+
+    /**
+     * The ordinal of a constant, in one byte.
+     *
+     * @param unknown what to read in place of a constant that a later release has added
+     */
+    <T extends Enum<T>> T constant(T value, T unknown) {
+        T[] all = value.getDeclaringClass().getEnumConstants();
+        int number = int8(value.ordinal());
+        return 0 <= number && number < all.length ? all[number] : unknown;
+    }
+
+    /** Bytes without their length. */
+    private byte[] array(byte[] value, int length) {
+        if (!isReading) {
+            buffer.put(value);
+            return value;
+        }
+        need(length);
+        byte[] read = new byte[length];
+        buffer.get(read);
+        return read;
+    }
+
+    /** A length and that many bytes. */
+    byte[] bytes(byte[] value, int maxBytes) {
+        return array(value, (int) varint(value.length, maxBytes));
+    }
+
+    /** The length plus 1, and the bytes. A single 0 stands for null. */
+    byte @Nullable [] payload(byte @Nullable [] value) {
+        byte[] payload = value == null ? new byte[0] : value;
+        long sizePlusOne = varint(value == null ? 0 : value.length + 1, Limits.PAYLOAD_BYTES + 1);
+        return sizePlusOne == 0 ? null : array(payload, (int) sizePlusOne - 1);
+    }
+
+    /** Like {@link #payload}, but for a byte array that is never null. */
+    byte[] content(byte[] value) {
+        return Objects.requireNonNullElse(payload(value), value);
+    }
+
+    String text(String value, int maxBytes) {
+        byte[] copy = bytes(value.getBytes(StandardCharsets.UTF_8), maxBytes);
+        String text = new String(copy, StandardCharsets.UTF_8); // invalid bytes become U+FFFD
+        boolean isValid =
+                text.indexOf('\uFFFD') < 0
+                        || Arrays.equals(copy, text.getBytes(StandardCharsets.UTF_8));
+        check(isValid, Rejection.MALFORMED);
+        return text;
+    }
+
+    /**
+     * A text of at most {@link Limits#NAME_BYTES} bytes. It is interned, because many members use
+     * the same names.
+     */
+    String name(String value) {
+        return text(value, Limits.NAME_BYTES).intern();
+    }
+
+    /** Names with values, such as the labels of a node. */
+    SortedMap<String, String> texts(SortedMap<String, String> value) {
+        SortedMap<String, String> copy = new TreeMap<>();
+        Iterator<Map.Entry<String, String>> entries = value.entrySet().iterator();
+        for (long left = varint(value.size()); left > 0; left--) {
+            Map.Entry<String, String> entry = isReading ? Map.entry("", "") : entries.next();
+            copy.put(name(entry.getKey()), text(entry.getValue(), Limits.VALUE_BYTES));
+        }
+        return copy;
+    }
+
+    /**
+     * A list: first its size, then its items.
+     *
+     * @param value the list to write; ignored when reading
+     * @param example a dummy item, passed to {@code element} when reading because no real one
+     *     exists yet
+     * @param element the function that writes or reads one item
+     */
+    <T> List<T> list(List<T> value, T example, UnaryOperator<T> element) {
+        List<T> copy = new ArrayList<>();
+        long count = varint(value.size());
+        for (int i = 0; i < count; i++) { // a forged count fails at the end of the packet
+            copy.add(element.apply(isReading ? example : value.get(i)));
+        }
+        return copy;
+    }
+
+    Address address(Address value) {
+        byte family = int8(value.isV4() ? WireFormat.FAMILY_V4 : WireFormat.FAMILY_V6);
+        check(
+                family == WireFormat.FAMILY_V4 || family == WireFormat.FAMILY_V6,
+                Rejection.MALFORMED);
+        boolean isV4 = family == WireFormat.FAMILY_V4;
+        long high = isV4 ? 0 : int64(value.high());
+        long low = isV4 ? int32((int) value.low()) : int64(value.low());
+        int port = port(value.port());
+        check(port != 0, Rejection.MALFORMED);
+        Address copy = isV4 ? Address.v4((int) low, port) : new Address(high, low, port);
+        check(!copy.isWildcard(), Rejection.MALFORMED);
+        return copy;
+    }
+
+    NodeId node(NodeId value) {
+        Address address = address(value.address());
+        return new NodeId(address, int64(value.generation()));
+    }
+
+    /** A flag, and the value if there is one. */
+    <T> @Nullable T optional(@Nullable T value, T example, UnaryOperator<T> field) {
+        return flag(value != null) ? field.apply(value == null ? example : value) : null;
+    }
+
+    /**
+     * A length and a group of fields. A later release can add fields at the end of the group,
+     * because reading skips them.
+     */
+    <T> T group(Function<Codec, T> fields) {
+        if (isReading) {
+            return fields.apply(nextGroup());
+        }
+        int start = buffer.position();
+        T value = fields.apply(this);
+        byte[] content = new byte[buffer.position() - start];
+        buffer.get(start, content).position(start);
+        bytes(content, content.length);
+        return value;
+    }
+
+    /**
+     * A value of one of several kinds: the number of its kind in one byte, and a {@link #group}.
+     *
+     * @param kinds an example of each kind. Its position is the number of the kind, from 1
+     * @return null for a kind that is not in the list, such as one of a later release
+     */
+    <T> @Nullable T oneOf(List<T> kinds, T value, BiFunction<T, Codec, T> fields) {
+        int index = kinds.size() - 1;
+        while (!isReading && index >= 0 && kinds.get(index).getClass() != value.getClass()) {
+            index--;
+        }
+        int kind = int8(index + 1) & 0xff;
+        if (kind == 0 || kind > kinds.size()) {
+            group(skipped -> value);
+            return null;
+        }
+        return group(codec -> fields.apply(isReading ? kinds.get(kind - 1) : value, codec));
+    }
+
+    static void check(boolean isValid, Rejection reason) {
+        if (!isValid) {
+            throw new InvalidPacketException(reason);
+        }
+    }
+
+    /** Moves past a {@link #group}, and returns a reader for its fields. */
+    Codec nextGroup() {
+        int length = (int) varint(0, WireFormat.MAX_TCP_BYTES);
+        ByteBuffer part = need(length).slice(buffer.position(), length);
+        buffer.position(buffer.position() + length);
+        return reader(part);
+    }
+
+    boolean hasRemaining() {
+        return buffer.hasRemaining();
+    }
+
+    private ByteBuffer need(int bytes) {
+        if (buffer.remaining() < bytes) {
+            throw new InvalidPacketException(Rejection.TRUNCATED);
+        }
+        return buffer;
+    }
+}

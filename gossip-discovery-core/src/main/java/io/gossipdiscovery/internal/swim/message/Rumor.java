@@ -1,0 +1,168 @@
+package io.gossipdiscovery.internal.swim.message;
+
+import io.gossipdiscovery.internal.common.Limits;
+import io.gossipdiscovery.model.FailureEvidence;
+import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.model.NodeId;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A statement about a member that nodes pass on. Any node may send a {@link StatusRumor}. Only the
+ * member itself creates its {@link Metadata}; others pass that on unchanged.
+ */
+public sealed interface Rumor {
+    NodeId about();
+
+    /**
+     * Writes this rumor, or reads one of the same kind. Add new fields at the end. A node that does
+     * not know a field passes the rumor on without it.
+     */
+    Rumor readOrWrite(Codec codec);
+
+    /**
+     * A statement about a member's health. The higher generation (raised on restart) wins, then the
+     * higher incarnation (raised to refute a suspicion), then the later {@link MemberStatus}. The
+     * result therefore does not depend on the order in which rumors arrive.
+     */
+    sealed interface StatusRumor extends Rumor {
+        long incarnation();
+
+        MemberStatus status();
+
+        /** The node that reports a failure, or null for ALIVE and LEFT. */
+        default @Nullable NodeId reporter() {
+            return null;
+        }
+
+        /** The reporter's evidence of the failure, or null for ALIVE and LEFT. */
+        default @Nullable FailureEvidence evidence() {
+            return null;
+        }
+
+        /**
+         * Returns the seconds since the member died or left, or 0 for a live member. The age does
+         * not affect which of two rumors wins in {@link #compareTo}.
+         */
+        default long ageSeconds() {
+            return 0;
+        }
+
+        /**
+         * Returns a positive number if this rumor overrides the given status, a negative number if
+         * this rumor is outdated, or 0 if they are equal.
+         */
+        default int compareTo(long generation, long incarnation, MemberStatus status) {
+            if (about().generation() != generation) {
+                return Long.compare(about().generation(), generation);
+            }
+            return incarnation() != incarnation
+                    ? Long.compare(incarnation(), incarnation)
+                    : status().compareTo(status);
+        }
+    }
+
+    /** The member says that it is alive. */
+    record Alive(NodeId about, long incarnation) implements StatusRumor {
+        @Override
+        public MemberStatus status() {
+            return MemberStatus.ALIVE;
+        }
+
+        @Override
+        public Rumor readOrWrite(Codec codec) {
+            return new Alive(codec.node(about), codec.varint(incarnation));
+        }
+    }
+
+    /**
+     * A rumor that a member may have failed, because it did not answer a probe by the node {@code
+     * reporter}.
+     */
+    record Suspect(NodeId about, long incarnation, NodeId reporter, FailureEvidence evidence)
+            implements StatusRumor {
+
+        @Override
+        public MemberStatus status() {
+            return MemberStatus.SUSPECT;
+        }
+
+        @Override
+        public Rumor readOrWrite(Codec codec) {
+            return new Suspect(
+                    codec.node(about),
+                    codec.varint(incarnation),
+                    codec.node(reporter),
+                    codec.constant(evidence, FailureEvidence.NO_REPLY));
+        }
+    }
+
+    /**
+     * The member is dead: it did not refute a suspicion in time, or its process has provably ended.
+     *
+     * @param evidence what the reporter saw
+     * @param secondReporter set if the member refused connections from both {@code reporter} and a
+     *     second node. Receivers then believe the rumor at once, instead of first suspecting the
+     *     member
+     */
+    record Dead(
+            NodeId about,
+            long incarnation,
+            NodeId reporter,
+            long ageSeconds,
+            FailureEvidence evidence,
+            @Nullable NodeId secondReporter)
+            implements StatusRumor {
+
+        @Override
+        public MemberStatus status() {
+            return MemberStatus.DEAD;
+        }
+
+        @Override
+        public Rumor readOrWrite(Codec codec) {
+            return new Dead(
+                    codec.node(about),
+                    codec.varint(incarnation),
+                    codec.node(reporter),
+                    codec.varint(ageSeconds),
+                    codec.constant(evidence, FailureEvidence.NO_REPLY),
+                    codec.optional(secondReporter, Codec.ANY_NODE, codec::node));
+        }
+    }
+
+    /** The member says that it leaves. */
+    record Left(NodeId about, long incarnation, long ageSeconds) implements StatusRumor {
+        @Override
+        public MemberStatus status() {
+            return MemberStatus.LEFT;
+        }
+
+        @Override
+        public Rumor readOrWrite(Codec codec) {
+            return new Left(codec.node(about), codec.varint(incarnation), codec.varint(ageSeconds));
+        }
+    }
+
+    /** Metadata of a member, still encoded: only nodes that do not have it yet decode it. */
+    record Metadata(NodeId about, long version, byte[] content) implements Rumor {
+        @Override
+        public Rumor readOrWrite(Codec codec) {
+            return new Metadata(
+                    codec.node(about),
+                    codec.varint(version),
+                    codec.bytes(content, Limits.NODE_METADATA_BYTES));
+        }
+    }
+
+    /**
+     * The version of a member's metadata, without the metadata itself. Saves space in UDP packets
+     * and in syncs. Receivers that lack this version request the metadata.
+     */
+    record MetadataVersion(NodeId about, long version) implements Rumor {
+        @Override
+        public Rumor readOrWrite(Codec codec) {
+            return new MetadataVersion(codec.node(about), codec.varint(version));
+        }
+    }
+}

@@ -1,0 +1,46 @@
+package io.gossipdiscovery.internal.swim.message;
+
+import static io.gossipdiscovery.model.FailureEvidence.NO_REPLY;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * Converts rumors to and from bytes. A rumor consists of one byte for its kind, the length of its
+ * content as a variable-length integer, and the content. Senders encode a rumor once and copy the
+ * bytes into each packet.
+ */
+public final class RumorCodec {
+    /**
+     * Upper bound for the size of a rumor, not counting metadata. The largest, a {@link Rumor.Dead}
+     * with IPv6 addresses, needs 103 bytes.
+     */
+    private static final int MAX_SMALL_BYTES = 128;
+
+    /** An example of each kind of rumor, for {@link Codec#oneOf}. Add new kinds at the end. */
+    private static final List<Rumor> KINDS =
+            List.of(
+                    new Rumor.Alive(Codec.ANY_NODE, 0),
+                    new Rumor.Suspect(Codec.ANY_NODE, 0, Codec.ANY_NODE, NO_REPLY),
+                    new Rumor.Dead(Codec.ANY_NODE, 0, Codec.ANY_NODE, 0, NO_REPLY, null),
+                    new Rumor.Left(Codec.ANY_NODE, 0, 0),
+                    new Rumor.Metadata(Codec.ANY_NODE, 0, new byte[0]),
+                    new Rumor.MetadataVersion(Codec.ANY_NODE, 0));
+
+    private RumorCodec() {}
+
+    public static byte[] encode(Rumor rumor) {
+        int metadataBytes = rumor instanceof Rumor.Metadata it ? it.content().length : 0;
+        ByteBuffer out = ByteBuffer.allocate(MAX_SMALL_BYTES + metadataBytes);
+        Codec.writer(out).oneOf(KINDS, rumor, Rumor::readOrWrite);
+        return Arrays.copyOf(out.array(), out.position());
+    }
+
+    /** Reads the next rumor, or returns null for a kind that this release does not know. */
+    static @Nullable Rumor read(Codec in) {
+        return in.oneOf(KINDS, KINDS.get(0), Rumor::readOrWrite);
+    }
+}

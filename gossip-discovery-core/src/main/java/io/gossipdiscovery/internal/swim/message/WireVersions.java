@@ -1,0 +1,50 @@
+package io.gossipdiscovery.internal.swim.message;
+
+/**
+ * The versions of the wire format that a node speaks: all from {@code lowest} to {@code highest}.
+ * Each packet states them, and so does the metadata of the node.
+ *
+ * <p>New fields, messages and rumors need no new version. See "How to change the format" in {@code
+ * docs/reference/wire-format.md}.
+ */
+public record WireVersions(int lowest, int highest) {
+    /** The versions that this release speaks. */
+    public static final WireVersions CURRENT = new WireVersions(1, 1);
+
+    /**
+     * In place of a version: there is none that both nodes speak. A packet with this number is a
+     * <em>version notice</em>. Only its header counts, and it is never answered.
+     */
+    public static final int NONE = 0;
+
+    public boolean contains(int version) {
+        return lowest <= version && version <= highest;
+    }
+
+    /** Returns the highest version that both nodes speak, or {@link #NONE}. */
+    public int highestCommon(WireVersions other) {
+        int version = Math.min(highest, other.highest);
+        return contains(version) && other.contains(version) ? version : NONE;
+    }
+
+    /**
+     * Says why a peer cannot be understood, as the second half of a sentence about the peer.
+     *
+     * @param self what to call the side that speaks these versions, such as "this node"
+     */
+    public String explainConflict(WireVersions peer, String self) {
+        return "it speaks wire %s and %s speaks %s, so upgrade gossip-discovery %s"
+                .formatted(peer, self, this, peer.highest < lowest ? "there" : "here");
+    }
+
+    WireVersions readOrWrite(Codec codec) {
+        WireVersions copy = new WireVersions(codec.int8(lowest) & 0xff, codec.int8(highest) & 0xff);
+        Codec.check(NONE < copy.lowest && copy.lowest <= copy.highest, Rejection.MALFORMED);
+        return copy;
+    }
+
+    @Override
+    public String toString() {
+        return lowest == highest ? "version " + lowest : "versions " + lowest + " to " + highest;
+    }
+}

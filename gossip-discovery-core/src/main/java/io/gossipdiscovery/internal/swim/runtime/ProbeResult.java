@@ -1,0 +1,35 @@
+package io.gossipdiscovery.internal.swim.runtime;
+
+import io.gossipdiscovery.diagnostics.Explanation.ReplyPath;
+import io.gossipdiscovery.diagnostics.Explanation.TcpAnswer;
+import io.gossipdiscovery.model.FailureEvidence;
+import io.gossipdiscovery.model.NodeId;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
+/**
+ * The result of one probe.
+ *
+ * @param replyPath how the reply came, or null if there was none
+ * @param evidence why the target is suspected, or null if it replied
+ * @param attempts number of attempts, direct or through helpers
+ * @param helpers members that pinged the target for this node and got no reply either
+ * @param missingHelpers members that were asked to do so, but did not answer this node
+ * @param tcp outcome of the TCP connection attempt, or null if none was tried
+ */
+public record ProbeResult(
+        NodeId target,
+        @Nullable ReplyPath replyPath,
+        @Nullable FailureEvidence evidence,
+        int attempts,
+        List<NodeId> helpers,
+        List<NodeId> missingHelpers,
+        @Nullable TcpAnswer tcp,
+        long durationNanos) {
+
+    public boolean isAnswered() {
+        return replyPath != null;
+    }
+}

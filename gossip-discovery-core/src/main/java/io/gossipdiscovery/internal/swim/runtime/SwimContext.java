@@ -1,0 +1,41 @@
+package io.gossipdiscovery.internal.swim.runtime;
+
+import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.WireVersions;
+import io.gossipdiscovery.model.Address;
+
+import java.util.random.RandomGenerator;
+
+/**
+ * The objects that all parts of the protocol share. Each node has one instance.
+ *
+ * @param wireVersions the versions of the wire format that this node speaks
+ * @param timers the current time, and scheduled actions
+ * @param random the only source of randomness
+ * @param outbox sends packets
+ * @param listeners are told what the protocol does
+ */
+public record SwimContext(
+        GossipConfig config,
+        WireVersions wireVersions,
+        Timers timers,
+        RandomGenerator random,
+        Outbox outbox,
+        Listeners listeners) {
+
+    /** Nanoseconds since the node started, without pauses of the process. */
+    public long now() {
+        return timers.now();
+    }
+
+    /** Tells the listeners that a packet or a rumor was dropped. */
+    public void reject(Address from, Rejection reason) {
+        listeners.notify(l -> l.packetRejected(from, reason));
+    }
+
+    /** Returns 75 to 125 % of a time, so that nodes started together do not act together. */
+    public long withJitter(long nanos) {
+        return nanos * 3 / 4 + random.nextLong(nanos / 2);
+    }
+}

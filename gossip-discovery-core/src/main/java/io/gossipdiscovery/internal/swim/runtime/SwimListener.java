@@ -1,0 +1,163 @@
+package io.gossipdiscovery.internal.swim.runtime;
+
+import io.gossipdiscovery.internal.swim.message.Message;
+import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.Rumor;
+import io.gossipdiscovery.internal.swim.message.WireVersions;
+import io.gossipdiscovery.messaging.EventsLost;
+import io.gossipdiscovery.messaging.UserEvent;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.model.Visibility;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
+/**
+ * Is told what the protocol does. All methods are optional. They run on the event loop, so they
+ * must return quickly. They must not call back into the protocol or run code of the application.
+ */
+public interface SwimListener {
+    /**
+     * What this node knows about a member has changed. This includes the node itself.
+     *
+     * @param before null if the member was unknown
+     * @param after null if the member was forgotten
+     */
+    default void memberChanged(@Nullable Member before, @Nullable Member after) {}
+
+    /** This node took a new id, usually because another process had used its address. */
+    default void generationChanged(NodeId before, NodeId after) {}
+
+    /** One of this node's probes has ended, with or without a reply. */
+    default void probeEnded(ProbeResult result) {}
+
+    /** Another member probed this node at its advertised address. */
+    default void probedBy(NodeId member) {}
+
+    /**
+     * A member became suspect, or another node confirmed the suspicion.
+     *
+     * @param reporters number of nodes that have reported the suspicion so far
+     * @param remainingNanos time that the member still has to refute the suspicion
+     */
+    default void memberSuspected(Rumor.Suspect suspicion, int reporters, long remainingNanos) {}
+
+    /**
+     * A member was declared dead.
+     *
+     * @param isOurDecision false if this node follows the decision of others
+     */
+    default void memberDeclaredDead(Rumor.Dead dead, boolean isOurDecision) {}
+
+    /** Called when this node corrects a rumor that it is suspect, is dead or has left. */
+    default void suspicionRefuted(Rumor.StatusRumor suspicion, long newIncarnation) {}
+
+    /** This node's rating of its own health changed: 0 is healthy, higher is worse. */
+    default void localHealthChanged(int score) {}
+
+    /** This node gets no replies at all and considers itself cut off, or no longer does. */
+    default void isolationChanged(boolean isIsolated) {}
+
+    /** Other nodes cannot reach the advertised address of this node, or can again. */
+    default void reachabilityChanged(boolean isReachable) {}
+
+    /**
+     * This node started or finished rejoining the cluster after a long process pause. Its member
+     * list is incomplete meanwhile, so applications should keep using the instances they know.
+     */
+    default void rejoinChanged(boolean isRejoining) {}
+
+    /** A received packet was dropped, by the protocol or by the transport. */
+    default void packetRejected(Address from, Rejection reason) {}
+
+    /**
+     * A packet came from a node that has no wire version in common with this one. Called for each
+     * such packet.
+     *
+     * @param from the source address of the packet
+     * @param peer the address that the node advertises
+     */
+    default void versionsConflict(
+            Address from, Address peer, WireVersions own, WireVersions theirs) {}
+
+    /**
+     * This node left an instance or the labels out of a member's metadata. Called for each version
+     * of the metadata.
+     *
+     * @param reason what is wrong, as printable text
+     */
+    default void instanceDropped(NodeId owner, String reason) {}
+
+    /** This node started to compare what it knows about the members with another node. */
+    default void syncStarted() {}
+
+    /** This node compared member list hashes with a peer. Brief differences are normal. */
+    default void viewsCompared(NodeId member, boolean areEqual) {}
+
+    /** The process did not run for a while, for example because of a garbage collection. */
+    default void processPaused(long nanos) {}
+
+    /** This node's metadata changes too often. The latest version is sent later. */
+    default void metadataThrottled() {}
+
+    /** Gossip is delayed by the limit on bytes per second. */
+    default void gossipThrottled() {}
+
+    /**
+     * Enough members have this node's metadata, or the wait for that has timed out.
+     *
+     * @param waitId the number that the caller passed to {@code Swim.awaitVisible}
+     */
+    default void visibilityWaitEnded(long waitId, Visibility visibility) {}
+
+    /** Another node could not connect to a service instance that this node advertises. */
+    default void instanceUnreachable(NodeId caller, String host, int port) {}
+
+    /** An application has published an event. */
+    default void eventReceived(UserEvent event) {}
+
+    /**
+     * This node missed some application events that a member published, and can no longer fetch
+     * them.
+     */
+    default void eventsLost(EventsLost lost) {}
+
+    /**
+     * This node leaves, although its last events are not confirmed.
+     *
+     * @param members the live members that lack them; empty if this node has no peers
+     */
+    default void eventsUnconfirmed(List<NodeId> members) {}
+
+    /**
+     * A node has sent a question that the local application should answer. Reply with {@code
+     * Swim.answer}.
+     */
+    default void questionReceived(NodeId asker, Message.Question question) {}
+
+    /**
+     * Called when a member answers a question that this node sent.
+     *
+     * @param sequence the number that identifies the question
+     * @param payload the answer, or null if the member's application has none
+     */
+    default void answerReceived(long sequence, NodeId member, byte @Nullable [] payload) {}
+
+    /**
+     * A question of the local application has ended, because all recipients have answered or it
+     * timed out.
+     *
+     * @param sequence identifies the question
+     * @param missing the members that did not answer
+     */
+    default void questionEnded(long sequence, List<NodeId> missing) {}
+
+    /**
+     * This node has announced that it is leaving, and has finished repeating that message against
+     * packet loss. It can now be stopped.
+     */
+    default void leaveCompleted() {}
+}

@@ -1,0 +1,182 @@
+package io.gossipdiscovery.internal.swim.runtime;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The protocol's clock and scheduler. Time starts at 0 and advances only through {@link
+ * #advanceTo}. Timers with equal deadlines fire in the order in which they were set.
+ */
+public final class Timers {
+    /** The result of {@link #nextDeadlineNanos} if no timer is set. */
+    public static final long NO_DEADLINE = Long.MAX_VALUE;
+
+    /**
+     * Initial value for timestamps such as "time of the last reply". It lies in the distant past.
+     */
+    public static final long NEVER = Long.MIN_VALUE / 2;
+
+    /** A timer that fires 1 ms late makes the machine count as overloaded for this many ms. */
+    private static final int BUSY_FACTOR = 10;
+
+    /**
+     * If the wall clock gains more than this on the monotonic clock at once, the machine has slept.
+     */
+    private static final long MIN_SLEEP_MILLIS = 10;
+
+    private final TreeMap<Timer, Runnable> timers = new TreeMap<>();
+    private long sequence;
+    private long nowNanos;
+    private long busyUntilNanos;
+
+    /**
+     * Subtracted from a clock reading to get {@link #now}: the start time plus all process pauses.
+     */
+    private long offsetNanos;
+
+    private long startedNanos;
+
+    /** The wall clock minus the monotonic clock at the last comparison, or {@link #NEVER}. */
+    private long clockDifferenceMillis = NEVER;
+
+    private long sleptMillis;
+
+    /**
+     * Starts {@link #now} at 0. The argument is the current time, as from {@link System#nanoTime}.
+     */
+    public void start(long clockNanos) {
+        offsetNanos = clockNanos;
+        startedNanos = clockNanos;
+    }
+
+    /** Nanoseconds since the start, without the time in which the process was paused. */
+    public long now() {
+        return nowNanos;
+    }
+
+    /** Nanoseconds since the node started, including the time in which the process was paused. */
+    public long elapsedNanos() {
+        return nowNanos + offsetNanos - startedNanos;
+    }
+
+    /**
+     * Advances the time to a reading of the caller's monotonic clock. Never moves backwards.
+     *
+     * <p>If the earliest timer is late by more than the threshold, the process was paused. The
+     * pause is not counted, so that probes do not time out while their replies wait to be read.
+     *
+     * @return the length of the pause in nanoseconds, or 0 if there was none
+     */
+    public long advanceTo(long clockNanos, long pauseThresholdNanos) {
+        long next = clockNanos - offsetNanos;
+        long lateNanos = timers.isEmpty() ? 0 : next - timers.firstKey().deadlineNanos;
+        long pauseNanos = lateNanos > pauseThresholdNanos ? lateNanos : 0;
+        offsetNanos += pauseNanos;
+        nowNanos = Math.max(nowNanos, next - pauseNanos);
+        if (lateNanos > 0) {
+            long busyNanos = BUSY_FACTOR * Math.min(lateNanos, pauseThresholdNanos);
+            busyUntilNanos = Math.max(busyUntilNanos, nowNanos + busyNanos);
+        }
+        return pauseNanos;
+    }
+
+    /**
+     * Finds out whether the machine has slept. The monotonic clock stops then, and the wall clock
+     * goes on. A wall clock that was set forward looks the same.
+     *
+     * @return the length of the sleep since the last call in milliseconds, or 0 if there was none
+     */
+    public long compareClocks(long clockNanos, long wallClockMillis) {
+        long difference =
+                wallClockMillis - TimeUnit.NANOSECONDS.toMillis(clockNanos - startedNanos);
+        long gained = clockDifferenceMillis == NEVER ? 0 : difference - clockDifferenceMillis;
+        clockDifferenceMillis = difference;
+        long slept = gained > MIN_SLEEP_MILLIS ? gained : 0;
+        sleptMillis += slept;
+        return slept;
+    }
+
+    /** Returns the sum of all sleeps. {@link #elapsedNanos} does not include them. */
+    public long sleptMillis() {
+        return sleptMillis;
+    }
+
+    /**
+     * Returns the remaining time for which this machine counts as overloaded because a timer fired
+     * late. The protocol lets this time pass before it gossips or gives up on a probe.
+     */
+    public long busyNanos() {
+        return Math.max(0, busyUntilNanos - nowNanos);
+    }
+
+    /** Runs the action after the delay, unless the returned timer is canceled. */
+    public Timer schedule(long delayNanos, Runnable action) {
+        Timer timer = new Timer();
+        set(timer, delayNanos, action);
+        return timer;
+    }
+
+    /** Sets a timer to run the action after the delay. Replaces its former deadline and action. */
+    public void set(Timer timer, long delayNanos, Runnable action) {
+        timer.cancel();
+        timer.deadlineNanos = nowNanos + delayNanos;
+        timer.sequence = sequence++;
+        timer.queue = timers;
+        timers.put(timer, action);
+    }
+
+    /** Sets a timer, unless it is already set to fire within the delay. */
+    public void setWithin(Timer timer, long delayNanos, Runnable action) {
+        if (!timer.isSet() || timer.deadlineNanos > nowNanos + delayNanos) {
+            set(timer, delayNanos, action);
+        }
+    }
+
+    /** Runs the earliest timer if it is due. Returns false if none is due. */
+    public boolean fireNext() {
+        if (timers.isEmpty() || timers.firstKey().deadlineNanos > nowNanos) {
+            return false;
+        }
+        Map.Entry<Timer, Runnable> due = timers.pollFirstEntry();
+        due.getKey().queue = null;
+        due.getValue().run();
+        return true;
+    }
+
+    /** When the next timer is due on the caller's monotonic clock, or {@link #NO_DEADLINE}. */
+    public long nextDeadlineNanos() {
+        return timers.isEmpty() ? NO_DEADLINE : timers.firstKey().deadlineNanos + offsetNanos;
+    }
+
+    /**
+     * A handle for canceling or rescheduling an action. A newly created timer has no action
+     * scheduled.
+     */
+    public static final class Timer implements Comparable<Timer> {
+        private long deadlineNanos;
+        private long sequence;
+        private @Nullable Map<Timer, Runnable> queue;
+
+        /** Whether the timer is waiting to fire. */
+        public boolean isSet() {
+            return queue != null;
+        }
+
+        /** Stops the timer. Does nothing if it is not set. */
+        public void cancel() {
+            if (queue != null) {
+                queue.remove(this);
+                queue = null;
+            }
+        }
+
+        @Override
+        public int compareTo(Timer other) {
+            int byDeadline = Long.compare(deadlineNanos, other.deadlineNanos);
+            return byDeadline != 0 ? byDeadline : Long.compare(sequence, other.sequence);
+        }
+    }
+}

@@ -1,0 +1,173 @@
+package io.gossipdiscovery.internal.swim.sync;
+
+import io.gossipdiscovery.config.SyncConfig;
+import io.gossipdiscovery.internal.swim.gossip.PacketSender;
+import io.gossipdiscovery.internal.swim.membership.MemberChange;
+import io.gossipdiscovery.internal.swim.membership.MemberList;
+import io.gossipdiscovery.internal.swim.membership.MemberState;
+import io.gossipdiscovery.internal.swim.membership.Membership;
+import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.swim.runtime.SwimContext;
+import io.gossipdiscovery.internal.swim.runtime.Timers.Timer;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.MemberStatus;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Joins the cluster and heals partitions. While this node has no peers, it pings the seeds.
+ * Afterwards, it periodically pings missing seeds and dead members, in case they are reachable.
+ */
+public final class Joiner {
+    /** Maximum number of seeds, and of former members, pinged in one join attempt. */
+    static final int MAX_ADDRESSES_PER_ROUND = 16;
+
+    /**
+     * The pause between pings to dead members is multiplied by 1 + cluster size / this number. That
+     * limits the traffic in a large cluster.
+     */
+    private static final int MEMBERS_PER_INTERVAL = 32;
+
+    /**
+     * While this node has no peers, one in this many join attempts uses TCP, in case UDP is
+     * blocked.
+     */
+    private static final int ROUNDS_PER_TCP_ROUND = 3;
+
+    private static final int INITIAL_ROUNDS = 10;
+
+    private final SwimContext context;
+    private final SyncConfig config;
+    private final Membership membership;
+    private final MemberList members;
+    private final PacketSender sender;
+    private List<Address> seeds = List.of();
+    private boolean areSeedsKnown;
+    private final Timer round = new Timer();
+    private int rounds;
+
+    public Joiner(SwimContext context, Membership membership, PacketSender sender) {
+        this.context = context;
+        this.config = context.config().sync();
+        this.membership = membership;
+        this.members = membership.members();
+        this.sender = sender;
+    }
+
+    /** Starts looking for the cluster, at startup or after this node forgot all members. */
+    public void start() {
+        rounds = 0;
+        startRoundIn(0);
+    }
+
+    /** Replaces the seeds. If they have changed, starts a join attempt immediately. */
+    public void setSeeds(List<Address> addresses) {
+        areSeedsKnown = true;
+        List<Address> others = new ArrayList<>(new LinkedHashSet<>(addresses));
+        others.remove(members.self().address());
+        if (!others.equals(seeds)) {
+            seeds = others;
+            startRoundIn(0);
+        }
+    }
+
+    /**
+     * Restarts the periodic pings to missing seeds and dead members when a member dies, leaves or
+     * is forgotten. The pings pause while nobody is missing.
+     */
+    public void memberChanged(MemberChange change) {
+        Member after = change.after();
+        if (!round.isSet() && (after == null || !after.status().isLive())) {
+            rounds = Math.max(rounds, INITIAL_ROUNDS); // skips the rounds with many pings
+            startRoundIn(context.random().nextLong(pauseNanos()));
+        }
+    }
+
+    /** Returns whether this node has just started, and expects to learn of further members. */
+    public boolean expectsMembers() {
+        return members.join().expectsMembers(!areSeedsKnown || !seeds.isEmpty());
+    }
+
+    /** Returns the first seed in the seed list that is a live member. */
+    Optional<MemberState> firstLiveSeed() {
+        return seeds.stream().filter(this::isLive).findFirst().map(members::get);
+    }
+
+    private void startRoundIn(long delayNanos) {
+        context.timers().set(round, delayNanos, this::round);
+    }
+
+    private void round() {
+        if (membership.localMember().isLeaving()) {
+            return;
+        }
+        rounds++;
+        boolean hasPeers = !members.live().isEmpty();
+        List<Address> missingSeeds = new ArrayList<>(seeds);
+        missingSeeds.removeIf(this::isLive);
+        List<Address> formerMembers = formerMembers();
+        if (hasPeers && missingSeeds.isEmpty() && formerMembers.isEmpty()) {
+            return; // nobody is missing, so an idle node need not wake up
+        }
+        startRoundIn(context.withJitter(pauseNanos()));
+        // The first rounds try many addresses, as many nodes may be starting at once.
+        boolean isInitial = rounds <= INITIAL_ROUNDS;
+        int count = isInitial ? MAX_ADDRESSES_PER_ROUND : 1;
+        if (hasPeers) {
+            boolean useSeeds = isInitial || rounds % 2 == 0 && !missingSeeds.isEmpty();
+            ping(TransportKind.UDP, pick(useSeeds ? missingSeeds : formerMembers, count));
+        } else {
+            boolean isTcpRound = rounds % ROUNDS_PER_TCP_ROUND == 0;
+            ping(
+                    isTcpRound ? TransportKind.TCP : TransportKind.UDP,
+                    pick(seeds, MAX_ADDRESSES_PER_ROUND));
+            formerMembers.removeAll(seeds);
+            ping(TransportKind.UDP, pick(formerMembers, count));
+        }
+    }
+
+    private long pauseNanos() {
+        int stretch = 1 + members.clusterSize() / MEMBERS_PER_INTERVAL;
+        return members.live().isEmpty()
+                ? config.joinInterval().toNanos()
+                : config.rejoinInterval().toNanos() * stretch;
+    }
+
+    private void ping(TransportKind transport, List<Address> addresses) {
+        for (Address address : addresses) {
+            sender.pingAddress(transport, address);
+        }
+    }
+
+    /**
+     * Returns addresses to ping in case a network partition has healed. These belong to the dead
+     * members or, if there are none, to members that were removed from the member list.
+     */
+    private List<Address> formerMembers() {
+        List<Address> dead = new ArrayList<>();
+        for (MemberState member : members.all()) {
+            if (member.status() == MemberStatus.DEAD) {
+                dead.add(member.address());
+            }
+        }
+        return dead.isEmpty() ? members.formerAddresses() : dead;
+    }
+
+    private boolean isLive(Address address) {
+        MemberState member = members.get(address);
+        return member != null && member.isLive();
+    }
+
+    private List<Address> pick(List<Address> from, int count) {
+        List<Address> rest = new ArrayList<>(from);
+        List<Address> picked = new ArrayList<>();
+        while (picked.size() < count && !rest.isEmpty()) {
+            picked.add(rest.remove(context.random().nextInt(rest.size())));
+        }
+        return picked;
+    }
+}

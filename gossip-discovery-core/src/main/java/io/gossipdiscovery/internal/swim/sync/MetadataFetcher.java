@@ -1,0 +1,104 @@
+package io.gossipdiscovery.internal.swim.sync;
+
+import io.gossipdiscovery.internal.swim.gossip.PacketSender;
+import io.gossipdiscovery.internal.swim.membership.MemberState;
+import io.gossipdiscovery.internal.swim.membership.Membership;
+import io.gossipdiscovery.internal.swim.message.Message;
+import io.gossipdiscovery.internal.swim.message.Packet;
+import io.gossipdiscovery.internal.swim.message.Rumor;
+import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.swim.message.WireFormat;
+import io.gossipdiscovery.internal.swim.runtime.SwimContext;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.NodeId;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Requests a member's metadata when a packet mentions a version that this node lacks. */
+final class MetadataFetcher {
+    /**
+     * Maximum number of members whose metadata one UDP request asks for. The limit is low because
+     * the answer must fit into a few packets.
+     */
+    private static final int MAX_OWNERS_BY_UDP = 32;
+
+    /**
+     * Maximum number of members whose metadata one TCP request asks for. The remaining metadata is
+     * requested when a later packet mentions its version again.
+     */
+    private static final int MAX_OWNERS_BY_TCP = 4_096;
+
+    private final SwimContext context;
+    private final Membership membership;
+    private final PacketSender sender;
+
+    /**
+     * The last request for each member's metadata, by the member's address, oldest first. Prevents
+     * asking for the same version twice within one sync interval.
+     */
+    private final Map<Address, Request> requests = new LinkedHashMap<>();
+
+    private record Request(Rumor.MetadataVersion wanted, long sentNanos) {}
+
+    MetadataFetcher(SwimContext context, Membership membership, PacketSender sender) {
+        this.context = context;
+        this.membership = membership;
+        this.sender = sender;
+    }
+
+    /**
+     * Asks the sender of a packet for the metadata that this node lacks, for all members whose
+     * metadata the packet mentions only by version number.
+     *
+     * @param isUdpOnly if true, asks only for as many members as fit into a UDP request
+     */
+    void fetch(Packet packet, boolean isUdpOnly) {
+        List<Rumor.MetadataVersion> missing = new ArrayList<>();
+        for (Rumor rumor : packet.rumors()) {
+            if (rumor instanceof Rumor.MetadataVersion announced && isMissing(announced)) {
+                missing.add(announced);
+            }
+        }
+        if (missing.isEmpty()) {
+            return;
+        }
+        int maxByUdp = Math.min(MAX_OWNERS_BY_UDP, sender.udpRoom() / WireFormat.MAX_NODE_BYTES);
+        int max = isUdpOnly ? maxByUdp : MAX_OWNERS_BY_TCP;
+        List<NodeId> owners = new ArrayList<>();
+        for (Rumor.MetadataVersion wanted : missing.subList(0, Math.min(max, missing.size()))) {
+            owners.add(wanted.about());
+            requests.remove(wanted.about().address());
+            requests.put(wanted.about().address(), new Request(wanted, context.now()));
+        }
+        TransportKind transport = owners.size() <= maxByUdp ? TransportKind.UDP : TransportKind.TCP;
+        sender.send(transport, packet.sender(), new Message.MetadataRequest(owners));
+    }
+
+    private boolean isMissing(Rumor.MetadataVersion announced) {
+        Address owner = announced.about().address();
+        if (announced.version() > WireFormat.MAX_COUNTER
+                || owner.equals(membership.members().self().address())) {
+            return false;
+        }
+        MemberState member = membership.findOrAdd(announced.about());
+        return member != null
+                && announced.version() > member.metadataVersion()
+                && !wasRequested(announced);
+    }
+
+    /** Whether this version, or a later one, was requested within the last sync interval. */
+    private boolean wasRequested(Rumor.MetadataVersion announced) {
+        long intervalNanos = context.config().sync().interval().toNanos();
+        var oldest = requests.values().iterator();
+        while (oldest.hasNext() && context.now() - oldest.next().sentNanos >= intervalNanos) {
+            oldest.remove();
+        }
+        Request last = requests.get(announced.about().address());
+        return last != null
+                && last.wanted.about().equals(announced.about())
+                && last.wanted.version() >= announced.version();
+    }
+}

@@ -1,0 +1,249 @@
+package io.gossipdiscovery.internal.swim.sync;
+
+import io.gossipdiscovery.config.SyncConfig;
+import io.gossipdiscovery.internal.swim.gossip.Gossiper;
+import io.gossipdiscovery.internal.swim.gossip.PacketSender;
+import io.gossipdiscovery.internal.swim.membership.Join;
+import io.gossipdiscovery.internal.swim.membership.MemberChange;
+import io.gossipdiscovery.internal.swim.membership.MemberList;
+import io.gossipdiscovery.internal.swim.membership.MemberState;
+import io.gossipdiscovery.internal.swim.membership.Membership;
+import io.gossipdiscovery.internal.swim.message.Message;
+import io.gossipdiscovery.internal.swim.message.Packet;
+import io.gossipdiscovery.internal.swim.message.Rumor;
+import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.swim.runtime.SwimContext;
+import io.gossipdiscovery.internal.swim.runtime.Timers;
+import io.gossipdiscovery.internal.swim.runtime.Timers.Timer;
+import io.gossipdiscovery.model.NodeId;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Repairs differences between member lists that arise when gossip is lost (anti-entropy). Every
+ * ping carries a hash of the sender's member list (its view). If two hashes still differ after
+ * gossip has had time to arrive, the two nodes exchange the differing entries.
+ */
+public final class Sync {
+    /**
+     * To avoid repeating useless syncs of the member list, each sync that changes nothing doubles
+     * the pause before the next one. This is the maximum number of doublings.
+     */
+    private static final int MAX_BACKOFF = 5;
+
+    /**
+     * When member lists differ, this node normally lets gossip settle before it syncs. If its list
+     * has matched no peer's for this many sync intervals, it syncs even though changes still
+     * arrive.
+     */
+    private static final int MAX_INTERVALS_WITHOUT_MATCH = 2;
+
+    private final SwimContext context;
+    private final SyncConfig config;
+    private final Membership membership;
+    private final MemberList members;
+    private final PacketSender sender;
+    private final Gossiper gossiper;
+    private final Join join;
+    private final SyncResponder responder;
+    private final CatchUp catchUp;
+    private final MetadataFetcher metadataFetcher;
+
+    /** The latest sync that this node started. */
+    private @Nullable SyncExchange exchange;
+
+    private long startedNanos = Timers.NEVER;
+    private long lastEqualViewNanos;
+    private int fruitlessSyncs;
+    private int attempts;
+
+    private final Timer compareAgain = new Timer();
+
+    public Sync(
+            SwimContext context,
+            Membership membership,
+            PacketSender sender,
+            Gossiper gossiper,
+            Joiner joiner) {
+        this.context = context;
+        this.config = context.config().sync();
+        this.membership = membership;
+        this.members = membership.members();
+        this.sender = sender;
+        this.gossiper = gossiper;
+        this.join = members.join();
+        this.catchUp = new CatchUp(context, members, sender, joiner);
+        this.responder = new SyncResponder(context, members, sender);
+        this.metadataFetcher = new MetadataFetcher(context, membership, sender);
+    }
+
+    /**
+     * If the sender of a packet is unknown, adds it as a member. Unless a sync ran recently, also
+     * exchanges member lists with it.
+     */
+    public void addSender(Packet packet) {
+        NodeId node = packet.sender();
+        if (join.isGrowing()) {
+            catchUp.start();
+        }
+        MemberState member = members.get(node.address());
+        if (member != null && member.id().generation() >= node.generation()) {
+            return;
+        }
+        boolean isAlone = members.live().isEmpty();
+        // A seed answers the first ping with a pull. Add the seed only after its sync reply, or all
+        // new nodes would probe a busy seed and declare it dead. If syncs failed on every
+        // transport, add the seed anyway, so that probes can diagnose the failure.
+        boolean waitsForReply =
+                isAlone
+                        && packet.message() instanceof Message.Pull
+                        && attempts < SyncExchange.Path.values().length;
+        if (member == null && !waitsForReply) {
+            membership.findOrAdd(node);
+        }
+        if (isAlone) {
+            catchUp.start();
+        }
+        if ((isAlone || !join.isGrowing()) && pauseIsOver(0)) {
+            start(node);
+        }
+    }
+
+    /**
+     * Sends this node's changed metadata directly to its last sync partner, usually a seed. Does so
+     * only while nodes are joining, because new nodes get their member list from that seed.
+     */
+    public void memberChanged(MemberChange change) {
+        boolean isOwnMetadata =
+                change.member() == members.self() && change.cause() instanceof Rumor.Metadata;
+        if (isOwnMetadata && exchange != null && (join.isGrowing() || members.live().isEmpty())) {
+            sender.sendOwnMetadata(exchange.partner());
+        }
+    }
+
+    /**
+     * Handles the messages with which nodes synchronize their member lists. Pings, acks and
+     * requests for gossip carry a hash of the sender's list; if it differs from this node's hash, a
+     * sync may be started.
+     */
+    public void handle(Packet packet) {
+        Message message = packet.message();
+        NodeId from = packet.sender();
+        if (message instanceof Message.Ping ping) {
+            compareViews(from, ping.viewHash());
+        } else if (message instanceof Message.Ack ack) {
+            compareViews(from, ack.viewHash());
+        } else if (message instanceof Message.Pull pull) {
+            compareViews(from, pull.viewHash());
+        } else if (message instanceof Message.SyncRequest request) {
+            responder.handleRequest(packet, request);
+        } else if (message instanceof Message.SyncReply reply) {
+            handleReply(packet, reply);
+        } else if (message instanceof Message.MetadataRequest request) {
+            responder.handleMetadataRequest(packet, request);
+        }
+    }
+
+    /** Compares a peer's member list hash with this node's, and starts a sync if needed. */
+    private void compareViews(NodeId node, long viewHash) {
+        gossiper.peerHashReceived(viewHash);
+        if (members.getLive(node) == null) {
+            return;
+        }
+        boolean areEqual = viewHash == members.viewHash();
+        context.listeners().notify(l -> l.viewsCompared(node, areEqual));
+        boolean mustCatchUp = catchUp.hashReceived(node, viewHash);
+        if (areEqual) {
+            join.viewMatched();
+            lastEqualViewNanos = context.now();
+            fruitlessSyncs = 0;
+            attempts = 0;
+
+            compareAgain.cancel();
+            return;
+        }
+        if (membership.lastChangeNanos() > startedNanos) {
+            fruitlessSyncs = 0; // the view has changed since the last sync started
+            attempts = 0;
+        }
+        if (mustCatchUp) {
+            start(node);
+        } else if (!join.isGrowing()) {
+            startOrCompareLater(node);
+        }
+    }
+
+    private void startOrCompareLater(NodeId node) {
+        long busyNanos = context.timers().busyNanos(); // extra gossip delay under load
+        boolean isQuiet =
+                context.now() - membership.lastChangeNanos()
+                        >= config.quiet().toNanos() + busyNanos;
+        boolean isOverdue =
+                context.now() - lastEqualViewNanos
+                        >= MAX_INTERVALS_WITHOUT_MATCH * (config.interval().toNanos() + busyNanos);
+        if ((isQuiet || isOverdue) && pauseIsOver(fruitlessSyncs)) {
+            fruitlessSyncs = Math.min(fruitlessSyncs + 1, MAX_BACKOFF);
+            start(node);
+        } else if (!compareAgain.isSet()) {
+            scheduleComparison(node);
+        }
+    }
+
+    /**
+     * Called when a peer's member list differs from this node's, but it is too early to sync.
+     * Schedules a ping to compare the lists' hashes again, rather than waiting for the next probe.
+     */
+    private void scheduleComparison(NodeId node) {
+        long settledNanos = membership.lastChangeNanos() + config.quiet().toNanos();
+        long pauseEndNanos = startedNanos + (config.interval().toNanos() << fruitlessSyncs);
+        long waitNanos = Math.max(settledNanos, pauseEndNanos) - context.now();
+        context.timers()
+                .set(
+                        compareAgain,
+                        Math.max(waitNanos, config.quiet().toNanos() / 4),
+                        () -> {
+                            MemberState member = members.getLive(node);
+                            if (member != null && !membership.localMember().isLeaving()) {
+                                sender.pingWithoutProbe(member, false);
+                            }
+                        });
+    }
+
+    private boolean pauseIsOver(int backoff) {
+        return context.now() - startedNanos >= config.interval().toNanos() << backoff;
+    }
+
+    private void start(NodeId node) {
+        if (membership.localMember().isLeaving()) {
+            return;
+        }
+        // Add jitter, so that nodes do not all sync at the same time.
+        startedNanos = context.now() + context.random().nextLong(config.interval().toNanos() / 4);
+
+        context.listeners().notify(l -> l.syncStarted());
+        SyncExchange.Path path = SyncExchange.Path.ofAttempt(attempts++);
+        TransportKind transport =
+                path == SyncExchange.Path.TCP_ONLY ? TransportKind.TCP : TransportKind.UDP;
+        exchange = new SyncExchange(context, members, sender, node, path);
+        sender.sendSyncRequest(transport, node, exchange.request(), join.isCatchingUp());
+    }
+
+    /**
+     * Handles a peer's reply to this node's sync request by sending the member data that the peer
+     * lacks. The data in the reply has already been merged into this node's member list.
+     */
+    private void handleReply(Packet packet, Message.SyncReply reply) {
+        if (exchange != null && !membership.localMember().isLeaving()) {
+            exchange.handleReply(packet, reply);
+            if (join.isCatchingUp()) {
+                attempts = 0; // a reply arrived, so the next sync needs no fallback transport
+            }
+        }
+    }
+
+    /** If a packet mentions metadata that this node lacks, asks the packet's sender for it. */
+    public void fetchMetadata(Packet packet) {
+        boolean isUdpOnly = exchange != null && exchange.isUdpOnly();
+        metadataFetcher.fetch(packet, isUdpOnly);
+    }
+}

@@ -1,0 +1,222 @@
+package io.gossipdiscovery.internal.swim.sync;
+
+import io.gossipdiscovery.internal.swim.gossip.PacketSender;
+import io.gossipdiscovery.internal.swim.membership.MemberList;
+import io.gossipdiscovery.internal.swim.membership.MemberState;
+import io.gossipdiscovery.internal.swim.message.Message;
+import io.gossipdiscovery.internal.swim.message.Packet;
+import io.gossipdiscovery.internal.swim.message.Rumor;
+import io.gossipdiscovery.internal.swim.message.RumorCodec;
+import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.swim.runtime.SwimContext;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.NodeId;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * One exchange of member data, started by this node: requests the entries that differ, then sends
+ * back those the peer lacks. Ignores replies that do not echo the request's random salt.
+ */
+final class SyncExchange {
+    /**
+     * Whether a sync uses UDP, TCP or both. If a sync gets no reply, the next one tries the next
+     * value.
+     */
+    enum Path {
+        /** The usual choice: UDP for the request and small replies, TCP for large replies. */
+        ANY,
+        /** Both the sync request and its reply are sent by UDP, because TCP may be blocked. */
+        UDP_ONLY,
+        /** Both the sync request and its reply are sent by TCP, in case UDP is blocked. */
+        TCP_ONLY;
+
+        static Path ofAttempt(int attempt) {
+            return values()[attempt % values().length];
+        }
+    }
+
+    private final SwimContext context;
+    private final MemberList members;
+    private final PacketSender sender;
+    private final NodeId partner;
+    private final Path path;
+    private final long salt;
+    private final int bucketBits;
+    private final BitSet answeredBuckets = new BitSet();
+
+    /** The hash of each bucket at the time of the request. */
+    private final List<Short> hashes;
+
+    SyncExchange(
+            SwimContext context,
+            MemberList members,
+            PacketSender sender,
+            NodeId partner,
+            Path path) {
+        this.context = context;
+        this.members = members;
+        this.sender = sender;
+        this.partner = partner;
+        this.path = path;
+        this.salt = context.random().nextLong();
+        // Without TCP, each bucket must fit a UDP packet, even if the partner knows many members.
+        int expectedMembers = isUdpOnly() ? MemberList.CAPACITY : members.clusterSize();
+        this.bucketBits = ViewDigest.bucketBits(expectedMembers, sender.udpRoom());
+        this.hashes = ViewDigest.hashes(members, bucketBits, salt);
+    }
+
+    Message.SyncRequest request() {
+        return new Message.SyncRequest(
+                salt, ViewDigest.metadataCount(members), isUdpOnly(), hashes);
+    }
+
+    NodeId partner() {
+        return partner;
+    }
+
+    boolean isUdpOnly() {
+        return path == Path.UDP_ONLY;
+    }
+
+    /** Answers a sync reply with the member data that its sender lacks or has out of date. */
+    void handleReply(Packet packet, Message.SyncReply reply) {
+        if (!partner.address().equals(packet.sender().address())
+                || reply.salt() != salt
+                || reply.bucketBits() != bucketBits) {
+            return;
+        }
+        BitSet buckets = (BitSet) reply.buckets().clone();
+        buckets.andNot(answeredBuckets);
+        List<byte[]> statuses = corrections(packet);
+        if (buckets.isEmpty() && statuses.isEmpty()) {
+            return;
+        }
+        answeredBuckets.or(buckets);
+        Set<Address> theirMembers = new LinkedHashSet<>();
+        Map<NodeId, Long> theirVersions = new HashMap<>();
+        for (Rumor rumor : packet.rumors()) {
+            if (!buckets.get(ViewDigest.bucket(rumor.about().address(), bucketBits))) {
+                continue;
+            }
+            if (rumor instanceof Rumor.StatusRumor status) {
+                theirMembers.add(status.about().address());
+            } else {
+                theirVersions.put(rumor.about(), version(rumor));
+            }
+        }
+
+        BitSet forged = differOnlyInContent(buckets, packet);
+        List<MemberState> withMetadata = new ArrayList<>();
+        for (MemberState member : members.all()) {
+            int bucket = ViewDigest.bucket(member.address(), bucketBits);
+            if (!buckets.get(bucket)) {
+                continue;
+            }
+
+            // Send only live members that the partner does not know; skip dead ones.
+            if (member.isLive() && !theirMembers.contains(member.address())) {
+                statuses.add(RumorCodec.encode(member.statusRumor(context.now())));
+            }
+            boolean isNewer =
+                    member.metadataVersion() > theirVersions.getOrDefault(member.id(), 0L);
+            if (member.isLive() && member.metadata() != null && (isNewer || forged.get(bucket))) {
+                withMetadata.add(member);
+            }
+        }
+        // By UDP, large metadata is replaced by its version, which would not show a forgery.
+        send(packet.sender(), statuses, withMetadata, path == Path.ANY && forged.isEmpty());
+    }
+
+    /**
+     * Finds the buckets whose hashes differ, although the reply shows the same members and versions
+     * as this node had. Then the metadata of a member has two contents, and one is forged.
+     */
+    private BitSet differOnlyInContent(BitSet buckets, Packet reply) {
+        BitSet found = (BitSet) buckets.clone();
+        Map<NodeId, Long> versions = new HashMap<>();
+        for (Rumor rumor : reply.rumors()) {
+            MemberState ours = members.get(rumor.about().address());
+            if (!(rumor instanceof Rumor.StatusRumor theirs)) {
+                versions.put(rumor.about(), version(rumor));
+            } else if (ours != null && isLower(theirs, ours)) {
+                found.clear(ViewDigest.bucket(ours.address(), bucketBits));
+            }
+        }
+        for (MemberState member : members.all()) {
+            if (member.isLive()
+                    && member.metadataVersion() != versions.getOrDefault(member.id(), -1L)) {
+                found.clear(ViewDigest.bucket(member.address(), bucketBits));
+            }
+        }
+        if (!found.isEmpty()) {
+            List<Short> now = ViewDigest.hashes(members, bucketBits, salt);
+            for (int bucket = 0; bucket < now.size(); bucket++) {
+                found.set(bucket, found.get(bucket) && now.get(bucket).equals(hashes.get(bucket)));
+            }
+        }
+        return found;
+    }
+
+    /**
+     * Finds the members whose status in the packet is outdated. Returns their current statuses as
+     * encoded rumors, to be sent back to the packet's sender.
+     */
+    private List<byte[]> corrections(Packet packet) {
+        List<byte[]> statuses = new ArrayList<>();
+        for (Rumor rumor : packet.rumors()) {
+            MemberState ours = members.get(rumor.about().address());
+            if (ours != null
+                    && rumor instanceof Rumor.StatusRumor theirs
+                    && isLower(theirs, ours)) {
+                statuses.add(RumorCodec.encode(ours.statusRumor(context.now())));
+            }
+        }
+        return statuses;
+    }
+
+    private static boolean isLower(Rumor.StatusRumor theirs, MemberState ours) {
+        return theirs.compareTo(ours.id().generation(), ours.incarnation(), ours.status()) < 0;
+    }
+
+    private static long version(Rumor rumor) {
+        return rumor instanceof Rumor.Metadata metadata
+                ? metadata.version()
+                : ((Rumor.MetadataVersion) rumor).version();
+    }
+
+    private void send(
+            NodeId to, List<byte[]> statuses, List<MemberState> withMetadata, boolean prefersUdp) {
+        Message message = new Message.Gossip();
+        long bytes = 0;
+        for (byte[] status : statuses) {
+            bytes += status.length;
+        }
+        for (MemberState member : withMetadata) {
+            bytes += member.metadataBytes() + SyncResponder.RUMOR_HEADER_BYTES;
+        }
+        int udpRoom = SyncResponder.MAX_UDP_PACKETS * sender.udpRoom();
+        boolean isUdp = isUdpOnly() || prefersUdp && bytes <= udpRoom;
+        List<byte[]> rumors = new ArrayList<>(statuses);
+        long left = SyncResponder.BYTES_PER_SECOND;
+        for (MemberState member : withMetadata) {
+            left -= member.metadataBytes();
+            Rumor.Metadata metadata = member.metadataRumor();
+            Rumor rumor =
+                    left < 0
+                            ? new Rumor.MetadataVersion(metadata.about(), metadata.version())
+                            : isUdp ? sender.fitUdp(metadata) : metadata;
+            rumors.add(RumorCodec.encode(rumor));
+        }
+        TransportKind transport = isUdp ? TransportKind.UDP : TransportKind.TCP;
+        int maxPackets = isUdp ? SyncResponder.MAX_UDP_PACKETS : Integer.MAX_VALUE;
+        sender.sendRumors(transport, to, message, rumors, maxPackets);
+        sender.sendSuspicions(path == Path.TCP_ONLY ? TransportKind.TCP : TransportKind.UDP, to);
+    }
+}

@@ -1,0 +1,62 @@
+package io.gossipdiscovery.internal.transport;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Limits a group of inbound connections, and the heap that they hold together. At a limit, the
+ * oldest connection is closed. So a stranger gains nothing if he holds connections or sends slowly:
+ * only newer connections can displace that of a member. Used on the event loop.
+ */
+final class ConnectionLimit {
+    private final int maxConnections;
+    private final int maxPerHost;
+    private final long maxBytes;
+
+    /** The bytes that each connection holds, oldest connection first. */
+    private final Map<InboundConnection, Long> held = new LinkedHashMap<>();
+
+    private long bytes;
+
+    ConnectionLimit(int maxConnections, int maxPerHost, long maxBytes) {
+        this.maxConnections = maxConnections;
+        this.maxPerHost = maxPerHost;
+        this.maxBytes = maxBytes;
+    }
+
+    void add(InboundConnection connection) {
+        List<InboundConnection> fromHost =
+                held.keySet().stream().filter(connection::isFromSameHost).toList();
+        if (fromHost.size() >= maxPerHost) {
+            fromHost.get(0).displace();
+        } else if (held.size() >= maxConnections) {
+            displaceOldest();
+        }
+        held.put(connection, 0L);
+    }
+
+    /** Records how many bytes a connection holds now. One alone may exceed the limit. */
+    void setBytes(InboundConnection connection, long now) {
+        Long before = held.replace(connection, now);
+        if (before != null) {
+            bytes += now - before;
+        }
+        while (bytes > maxBytes && held.size() > 1) {
+            displaceOldest();
+        }
+    }
+
+    void remove(InboundConnection connection) {
+        Long before = held.remove(connection);
+        if (before != null) {
+            bytes -= before;
+        }
+    }
+
+    private void displaceOldest() {
+        InboundConnection oldest = held.keySet().iterator().next();
+        remove(oldest);
+        oldest.displace();
+    }
+}

@@ -1,0 +1,158 @@
+package io.gossipdiscovery.internal.transport;
+
+import io.gossipdiscovery.internal.encryption.KeyWarnings;
+import io.gossipdiscovery.internal.encryption.PacketCipher;
+import io.gossipdiscovery.internal.encryption.ReadOnlyQueries;
+import io.gossipdiscovery.internal.swim.message.InvalidPacketException;
+import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.swim.runtime.TcpOutcome;
+import io.gossipdiscovery.model.Address;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** Wraps a transport to encrypt outgoing packets and decrypt incoming packets. */
+public final class EncryptedTransport implements Transport {
+    /**
+     * Minimum time between replies to undecryptable packets. The source address may be spoofed, so
+     * unlimited replies could flood another host.
+     */
+    private static final long REFUSAL_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final Transport transport;
+    private final PacketCipher cipher;
+    private final ReadOnlyQueries readOnly;
+    private final KeyWarnings warnings;
+    private long refusedNanos = System.nanoTime() - REFUSAL_INTERVAL_NANOS;
+
+    public EncryptedTransport(Transport transport, PacketCipher cipher, KeyWarnings warnings) {
+        this.transport = transport;
+        this.cipher = cipher;
+        this.readOnly = new ReadOnlyQueries(cipher, System.nanoTime());
+        this.warnings = warnings;
+    }
+
+    @Override
+    public void sendUdp(Address to, ByteBuffer packet) {
+        transport.sendUdp(to, cipher.encrypt(TransportKind.UDP, packet));
+    }
+
+    @Override
+    public void sendTcp(Address to, ByteBuffer packet) {
+        transport.sendTcp(to, cipher.encrypt(TransportKind.TCP, packet));
+    }
+
+    @Override
+    public void openLifeline(Address to, ByteBuffer packet) {
+        transport.openLifeline(to, cipher.encrypt(TransportKind.TCP, packet));
+    }
+
+    @Override
+    public void closeLifeline(Address to) {
+        transport.closeLifeline(to);
+    }
+
+    @Override
+    public void open(TransportListener listener) {
+        transport.open(new Receiver(listener));
+    }
+
+    @Override
+    public int port() {
+        return transport.port();
+    }
+
+    @Override
+    public void flush() {
+        transport.flush();
+    }
+
+    @Override
+    public void close() {
+        transport.close();
+    }
+
+    /** Decrypts packets for the listener. Counts and drops those that it cannot decrypt. */
+    private final class Receiver implements TransportListener {
+        private final TransportListener listener;
+
+        private Receiver(TransportListener listener) {
+            this.listener = listener;
+        }
+
+        @Override
+        public boolean packetReceived(TransportKind kind, Address from, ByteBuffer packet) {
+            if (PacketCipher.isRefusal(packet)) {
+                warn(from, packet);
+                return false;
+            }
+            ByteBuffer decrypted = decrypt(kind, from, packet);
+            return decrypted != null && listener.packetReceived(kind, from, decrypted);
+        }
+
+        /** Logs no wrong key: the client is no node, and tells its user. */
+        @Override
+        public List<ByteBuffer> queryReceived(Address from, ByteBuffer request) {
+            try {
+                List<ByteBuffer> answer =
+                        readOnly.answer(
+                                request,
+                                System.nanoTime(),
+                                query -> listener.queryReceived(from, query));
+                if (answer != null) {
+                    return answer;
+                }
+                ByteBuffer query = cipher.decrypt(TransportKind.TCP, request);
+                return listener.queryReceived(from, query).stream()
+                        .map(packet -> cipher.encrypt(TransportKind.TCP, packet))
+                        .toList();
+            } catch (InvalidPacketException e) {
+                listener.packetRejected(from, e.reason());
+                return e.reason() == Rejection.CAPACITY ? List.of() : List.of(cipher.refusal());
+            }
+        }
+
+        private @Nullable ByteBuffer decrypt(TransportKind kind, Address from, ByteBuffer packet) {
+            try {
+                return cipher.decrypt(kind, packet);
+            } catch (InvalidPacketException e) {
+                listener.packetRejected(from, e.reason());
+                if (e.reason() != Rejection.REPEATED) {
+                    warn(from, packet);
+                    if (kind == TransportKind.UDP && mayRefuse()) {
+                        transport.sendUdp(from, cipher.refusal());
+                    }
+                }
+                return null;
+            }
+        }
+
+        private void warn(Address from, ByteBuffer packet) {
+            int ownKey = cipher.keys().first().mark();
+            warnings.keysDiffer(from, ownKey, PacketCipher.keyMark(packet), System.nanoTime());
+        }
+
+        private boolean mayRefuse() {
+            long now = System.nanoTime();
+            if (now - refusedNanos < REFUSAL_INTERVAL_NANOS) {
+                return false;
+            }
+            refusedNanos = now;
+            return true;
+        }
+
+        @Override
+        public void tcpChanged(Address to, TcpOutcome event) {
+            listener.tcpChanged(to, event);
+        }
+
+        @Override
+        public void packetRejected(Address from, Rejection reason) {
+            listener.packetRejected(from, reason);
+        }
+    }
+}

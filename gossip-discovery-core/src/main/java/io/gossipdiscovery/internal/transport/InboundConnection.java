@@ -1,0 +1,193 @@
+package io.gossipdiscovery.internal.transport;
+
+import io.gossipdiscovery.internal.metrics.Counters.Count;
+import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.model.Address;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
+import io.netty.handler.codec.TooLongFrameException;
+import io.netty.handler.timeout.ReadTimeoutException;
+import io.netty.handler.timeout.ReadTimeoutHandler;
+import io.netty.handler.timeout.WriteTimeoutHandler;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * An accepted TCP connection that reads one packet. It then answers a query, or just closes. Only a
+ * member's lifeline stays open, so that the member sees it break if this process crashes.
+ */
+final class InboundConnection extends SimpleChannelInboundHandler<ByteBuf> {
+    private final TcpServer server;
+    private final Channel channel;
+    private final Address from;
+    private final long timeoutNanos;
+    private final Decoder decoder = new Decoder();
+    private final Queue<ByteBuffer> answer = new ArrayDeque<>(0);
+    private boolean isReading = true;
+    private boolean hasReceivedBytes;
+
+    InboundConnection(TcpServer server, Channel channel, Address from) {
+        this.server = server;
+        this.channel = channel;
+        this.from = from;
+        timeoutNanos = server.limits.frameTimeout().toNanos();
+    }
+
+    void start() {
+        // Behind the decoder, the timeout sees only whole packets. Single bytes do not extend it.
+        ReadTimeoutHandler timeout = new ReadTimeoutHandler(timeoutNanos, TimeUnit.NANOSECONDS);
+        channel.pipeline().addLast(decoder, timeout, this);
+        server.unauthenticated.add(this);
+        server.eventLoop.loop().register(channel);
+    }
+
+    @Override
+    protected void channelRead0(ChannelHandlerContext context, ByteBuf frame) {
+        if (!isReading) {
+            return;
+        }
+        isReading = false;
+        server.unauthenticated.remove(this);
+        server.eventLoop.counters().add(Count.TCP_RECEIVED, 1);
+        server.eventLoop.counters().add(Count.TCP_BYTES_RECEIVED, frame.readableBytes());
+        Frame kind = Frame.of(frame.getInt(frame.readerIndex()));
+        ByteBuffer packet = frame.skipBytes(Frame.HEADER_BYTES).nioBuffer().slice();
+        if (kind == Frame.QUERY) {
+            answer(packet);
+        } else if (server.listener.packetReceived(TransportKind.TCP, from, packet)
+                && kind == Frame.LIFELINE) {
+            channel.pipeline().remove(ReadTimeoutHandler.class);
+            server.lifelines.add(this);
+            Channels.keepAlive(channel);
+        } else {
+            close();
+        }
+    }
+
+    private void answer(ByteBuffer request) {
+        for (ByteBuffer part : server.listener.queryReceived(from, request)) {
+            answer.add(Frame.PACKET.wrap(part));
+        }
+        channel.pipeline().remove(ReadTimeoutHandler.class);
+        channel.pipeline().addFirst(new WriteTimeoutHandler(timeoutNanos, TimeUnit.NANOSECONDS));
+        channel.config().setAutoRead(false);
+        writeAnswer();
+        if (channel.isOpen()) {
+            server.answers.add(this);
+            server.answers.setBytes(this, unsentBytes());
+        }
+    }
+
+    /** Writes one part at a time, because the JDK copies all that it is given to direct memory. */
+    private void writeAnswer() {
+        if (answer.isEmpty()) {
+            close();
+            return;
+        }
+        channel.writeAndFlush(Unpooled.wrappedBuffer(answer.element()))
+                .addListener(written -> server.eventLoop.runGuarded(() -> wrote(written.cause())));
+    }
+
+    private void wrote(@Nullable Throwable failure) {
+        if (failure != null) {
+            server.eventLoop.channelFailed(failure);
+            close();
+            return;
+        }
+        answer.poll();
+        server.answers.setBytes(this, unsentBytes());
+        writeAnswer();
+    }
+
+    private long unsentBytes() {
+        return answer.stream().mapToLong(ByteBuffer::capacity).sum();
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+        reject(hasReceivedBytes ? Rejection.TRUNCATED : Rejection.EMPTY);
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        if (cause instanceof TooLongFrameException) {
+            reject(Rejection.OVERSIZED);
+            return;
+        }
+        server.eventLoop.channelFailed(cause);
+        boolean isPortCheck = !hasReceivedBytes && !(cause instanceof ReadTimeoutException);
+        reject(isPortCheck ? Rejection.EMPTY : Rejection.TRUNCATED);
+    }
+
+    boolean isFromSameHost(InboundConnection other) {
+        return from.withPort(1).equals(other.from.withPort(1));
+    }
+
+    /** Closes the connection to make room for a newer one. */
+    void displace() {
+        reject(Rejection.CAPACITY);
+    }
+
+    /** Closes the connection. If its packet was not handled yet, counts the packet as rejected. */
+    private void reject(Rejection reason) {
+        boolean wasReading = isReading;
+        close();
+        if (wasReading && !server.eventLoop.loop().isShuttingDown()) {
+            server.listener.packetRejected(from, reason);
+        }
+    }
+
+    private void close() {
+        isReading = false;
+        answer.clear();
+        server.unauthenticated.remove(this);
+        server.answers.remove(this);
+        server.lifelines.remove(this);
+        if (channel.pipeline().context(decoder) != null) {
+            // Frees its buffer now. Otherwise, Netty would first read all other connections.
+            channel.pipeline().remove(decoder);
+        }
+        channel.close();
+    }
+
+    /** Cuts out the first frame. Its buffer grows only as bytes arrive, and counts as they do. */
+    private final class Decoder extends LengthFieldBasedFrameDecoder {
+        Decoder() {
+            super(Frame.HEADER_BYTES + Frame.MAX_BYTES, Integer.BYTES, Integer.BYTES);
+        }
+
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object bytes) throws Exception {
+            hasReceivedBytes = true;
+            super.channelRead(context, bytes);
+            if (isReading) {
+                server.unauthenticated.setBytes(
+                        InboundConnection.this, internalBuffer().capacity());
+            }
+        }
+
+        @Override
+        protected @Nullable Object decode(ChannelHandlerContext context, ByteBuf bytes)
+                throws Exception {
+            if (!isReading) {
+                close(); // nothing may follow the packet
+            } else if (bytes.readableBytes() >= Frame.HEADER_BYTES
+                    && Frame.of(bytes.getInt(bytes.readerIndex())) == null) {
+                reject(Rejection.FOREIGN);
+            } else {
+                return super.decode(context, bytes);
+            }
+            return null;
+        }
+    }
+}

@@ -1,0 +1,263 @@
+package io.gossipdiscovery.internal.transport;
+
+import io.gossipdiscovery.internal.swim.NodeMemory;
+import io.gossipdiscovery.internal.swim.Swim;
+import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.swim.runtime.Listeners;
+import io.gossipdiscovery.internal.swim.runtime.TcpOutcome;
+import io.gossipdiscovery.internal.swim.runtime.Timers;
+import io.gossipdiscovery.model.Address;
+import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.Future;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
+
+/**
+ * Drives the protocol on the event loop: passes packets, commands and the time to {@link Swim}, and
+ * wakes it at its next deadline.
+ *
+ * <p>After a process pause, the driver reads queued packets before it runs overdue timers.
+ * Otherwise, probes would time out although their replies are waiting in the socket buffer.
+ */
+public final class ProtocolDriver implements TransportListener {
+    /** Callbacks from the driver to the node that owns it. Called on the event loop. */
+    public interface Owner {
+        /** Called after all input of one event loop iteration has been handled. */
+        void turnEnded(Swim swim);
+
+        /** A TCP connection that this node opened was accepted or refused. */
+        void connectionAttemptEnded(Address to, boolean isAccepted);
+
+        /** Returns what the node remembers, for a read-only client. */
+        NodeMemory memory();
+    }
+
+    /**
+     * If a timer fires at least this late, the process was probably paused. The driver then reads
+     * the queued packets before it runs timers, so that replies which have already arrived do not
+     * count as missing.
+     */
+    private static final long LATE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+    /**
+     * After a process pause, all waiting packets count as read once this many event loop iterations
+     * in a row have delivered none. One is too few, as a TCP connection must be accepted first.
+     */
+    private static final int EMPTY_TURNS = 3;
+
+    /**
+     * Maximum number of event loop iterations for reading the packets that piled up during a
+     * process pause. After that, overdue timers run even if more packets wait.
+     */
+    private static final int MAX_READING_TURNS = 128;
+
+    /** Minimum wake-up delay after an exception, so repeated failures cannot cause a busy loop. */
+    private static final long FAILURE_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final EventLoopThread eventLoop;
+    private final EventLoop loop;
+    private final Transport transport;
+    private final Swim swim;
+    private final Listeners listeners;
+    private final Owner owner;
+
+    private boolean isStarted;
+    private boolean isTurnOpen;
+    private boolean hasFailed;
+    private boolean isStopped;
+    private long deadlineNanos = Timers.NO_DEADLINE;
+    private volatile long dueNanos = System.nanoTime();
+    private @Nullable Future<?> nextWakeUp;
+    private int readingTurns;
+    private int emptyTurns;
+
+    public ProtocolDriver(
+            EventLoopThread eventLoop,
+            Transport transport,
+            Swim swim,
+            Listeners listeners,
+            Owner owner) {
+        this.eventLoop = eventLoop;
+        loop = eventLoop.loop();
+        this.transport = transport;
+        this.swim = swim;
+        this.listeners = listeners;
+        this.owner = owner;
+    }
+
+    /** Starts the protocol and begins to receive packets. Thread-safe. */
+    public void start() {
+        command(
+                now -> {
+                    swim.start(now);
+                    isStarted = true;
+                    transport.open(this);
+                });
+    }
+
+    /**
+     * Runs a command on the event loop with the current {@link System#nanoTime}. Thread-safe.
+     *
+     * @return false if the command is ignored, because the event loop has failed or ended
+     */
+    public boolean command(LongConsumer command) {
+        if (eventLoop.fatalError() != null) {
+            return false;
+        }
+        try {
+            loop.execute(() -> handle(command));
+            return true;
+        } catch (RejectedExecutionException e) {
+            return false;
+        }
+    }
+
+    /**
+     * Returns when the timers of the protocol must run next, as a {@link System#nanoTime}. If this
+     * time stays in the past, the protocol makes no progress. Thread-safe.
+     */
+    public long dueNanos() {
+        return dueNanos;
+    }
+
+    /** Stops the protocol, which then ignores packets, commands and timers. Thread-safe. */
+    public void stop() {
+        command(
+                now -> {
+                    isStopped = true;
+                    cancelWakeUp();
+                });
+    }
+
+    @Override
+    public boolean packetReceived(TransportKind kind, Address from, ByteBuffer packet) {
+        emptyTurns = 0;
+        boolean[] isPingOfMember = {false};
+        handle(now -> isPingOfMember[0] = swim.receive(now, kind, from, packet));
+        return isPingOfMember[0];
+    }
+
+    @Override
+    public void tcpChanged(Address to, TcpOutcome event) {
+        if (event != TcpOutcome.LIFELINE_BROKEN) {
+            owner.connectionAttemptEnded(to, event == TcpOutcome.ACCEPTED);
+        }
+        handle(now -> swim.tcpChanged(now, to, event));
+    }
+
+    @Override
+    public List<ByteBuffer> queryReceived(Address from, ByteBuffer request) {
+        List<ByteBuffer> answer = new ArrayList<>();
+        handle(now -> answer.addAll(swim.answerReader(now, from, request, owner.memory())));
+        return answer;
+    }
+
+    @Override
+    public void packetRejected(Address from, Rejection reason) {
+        handle(now -> listeners.notify(l -> l.packetRejected(from, reason)));
+    }
+
+    private void handle(LongConsumer input) {
+        if (isStopped || eventLoop.fatalError() != null) {
+            return;
+        }
+        try {
+            long now = System.nanoTime();
+            if (isStarted) {
+                swim.compareClocks(now, System.currentTimeMillis());
+            }
+            input.accept(now);
+        } catch (Throwable e) { // the node must go on
+            failed(e);
+        }
+        try {
+            if (!isTurnOpen) {
+                loop.execute(eventLoop.guarded(this::endTurn));
+                isTurnOpen = true;
+            }
+        } catch (OutOfMemoryError e) {
+            failed(e);
+        }
+    }
+
+    /**
+     * Updates the member list that the application reads, then sends the queued packets. The order
+     * matters: those packets may acknowledge updates, which must be visible here by then.
+     */
+    private void endTurn() {
+        isTurnOpen = false;
+        if (eventLoop.fatalError() != null) {
+            return;
+        }
+        if (!isStopped) {
+            try {
+                owner.turnEnded(swim);
+            } catch (Throwable e) {
+                failed(e);
+            }
+        }
+        transport.flush();
+        if (!isStopped) {
+            scheduleWakeUp();
+        }
+    }
+
+    private void failed(Throwable e) {
+        hasFailed = true;
+        eventLoop.failed(e);
+    }
+
+    private void scheduleWakeUp() {
+        if (nextWakeUp != null && isLate()) {
+            return; // the late wake-up reads all waiting packets first
+        }
+        long next = swim.nextDeadlineNanos();
+        if (next == deadlineNanos && !hasFailed) {
+            return;
+        }
+        cancelWakeUp();
+        deadlineNanos = next;
+        dueNanos = next;
+        if (next != Timers.NO_DEADLINE) {
+            long delay = Math.max(hasFailed ? FAILURE_DELAY_NANOS : 0, next - System.nanoTime());
+            nextWakeUp =
+                    loop.schedule(eventLoop.guarded(this::wakeUp), delay, TimeUnit.NANOSECONDS);
+        }
+        hasFailed = false;
+    }
+
+    private void cancelWakeUp() {
+        if (nextWakeUp != null) {
+            nextWakeUp.cancel(false);
+            nextWakeUp = null;
+        }
+        deadlineNanos = Timers.NO_DEADLINE;
+    }
+
+    private boolean isLate() {
+        return System.nanoTime() - deadlineNanos >= LATE_NANOS;
+    }
+
+    private void wakeUp() {
+        if (isLate() && emptyTurns < EMPTY_TURNS && readingTurns < MAX_READING_TURNS) {
+            emptyTurns++;
+            readingTurns++;
+            // A 1 ns delay lets the event loop read the sockets first; a delay of 0 would not.
+            nextWakeUp = loop.schedule(eventLoop.guarded(this::wakeUp), 1, TimeUnit.NANOSECONDS);
+            return;
+        }
+        readingTurns = 0;
+        emptyTurns = 0;
+        nextWakeUp = null;
+        deadlineNanos = Timers.NO_DEADLINE;
+        handle(swim::advance);
+    }
+}

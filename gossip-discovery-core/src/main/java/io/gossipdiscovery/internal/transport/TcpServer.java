@@ -1,0 +1,65 @@
+package io.gossipdiscovery.internal.transport;
+
+import io.gossipdiscovery.model.Address;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+
+import java.net.InetSocketAddress;
+
+/**
+ * Accepts TCP connections, each carrying one packet. Members get replies over a new connection;
+ * only tools that query this node get them on the same one. Used on the event loop.
+ */
+final class TcpServer extends ChannelInboundHandlerAdapter {
+    /**
+     * Maximum heap for all packets that have not arrived completely, and so are not authenticated.
+     * Beyond it, the oldest connections are closed.
+     */
+    private static final int MAX_UNAUTHENTICATED_BYTES = 4 << 20;
+
+    /**
+     * Maximum heap for all answers to queries that their clients have not read. Beyond it, the
+     * oldest connections are closed. One answer alone may be larger.
+     */
+    private static final int MAX_UNREAD_ANSWER_BYTES = 4 << 20;
+
+    /** Pause after accepting a connection failed, for example if no file descriptor is left. */
+    private static final long RETRY_SECONDS = 1;
+
+    final EventLoopThread eventLoop;
+    final TcpLimits limits;
+    final TransportListener listener;
+
+    // Each group has its own places, so that no group can displace another one.
+    final ConnectionLimit unauthenticated;
+    final ConnectionLimit answers;
+    final ConnectionLimit lifelines;
+
+    TcpServer(EventLoopThread eventLoop, TcpLimits limits, TransportListener listener) {
+        this.eventLoop = eventLoop;
+        this.limits = limits;
+        this.listener = listener;
+        int perHost = limits.inboundPerHost();
+        unauthenticated = new ConnectionLimit(limits.inbound(), perHost, MAX_UNAUTHENTICATED_BYTES);
+        answers = new ConnectionLimit(limits.inbound(), perHost, MAX_UNREAD_ANSWER_BYTES);
+        lifelines = new ConnectionLimit(limits.lifelines(), limits.lifelines(), 0);
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object accepted) {
+        Channel channel = (Channel) accepted;
+        InetSocketAddress remote = (InetSocketAddress) channel.remoteAddress();
+        Address from = Address.of(remote.getAddress(), Math.max(1, remote.getPort()));
+        new InboundConnection(this, channel, from).start();
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        eventLoop.channelFailed(cause);
+        if (context.channel().config().isAutoRead()) {
+            context.channel().config().setAutoRead(false);
+            eventLoop.schedule(() -> context.channel().config().setAutoRead(true), RETRY_SECONDS);
+        }
+    }
+}

@@ -1,0 +1,29 @@
+package io.gossipdiscovery.internal.transport;
+
+import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.swim.runtime.TcpOutcome;
+import io.gossipdiscovery.model.Address;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/**
+ * Receives packets and connection events on the event loop. Buffers are valid only during the call.
+ */
+public interface TransportListener {
+    /**
+     * Handles a packet. Returns whether it was a member's ping for this process. Only then may its
+     * connection stay open as a lifeline.
+     */
+    boolean packetReceived(TransportKind transport, Address from, ByteBuffer packet);
+
+    /** Reports what happened to a TCP connection that this node opened. */
+    void tcpChanged(Address to, TcpOutcome event);
+
+    /** Handles a read-only client's request for cluster state. Returns the response packets. */
+    List<ByteBuffer> queryReceived(Address from, ByteBuffer request);
+
+    /** A packet was dropped before the protocol saw it. */
+    void packetRejected(Address from, Rejection reason);
+}

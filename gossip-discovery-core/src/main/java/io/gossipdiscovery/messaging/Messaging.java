@@ -1,0 +1,104 @@
+package io.gossipdiscovery.messaging;
+
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.model.Subscription;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * Sends events and questions (requests that expect an answer) to members, including this node.
+ *
+ * <pre>{@code
+ * Messaging messaging = node.messaging();
+ * messaging.subscribe("prices.changed", event -> prices.clear());
+ * messaging.onEventsLost(lost -> prices.clear());
+ * messaging.publish("prices.changed", new byte[0]);
+ *
+ * messaging.answer("prices.size", question -> new byte[] {(byte) prices.size()});
+ * Answers sizes = messaging.ask("prices.size", new byte[0], Duration.ofSeconds(2)).join();
+ * }</pre>
+ *
+ * <p>Every member can publish and ask. Thread-safe. Subscribers share one thread, and handlers
+ * share another. If one throws, the exception is logged. Only this library implements this
+ * interface.
+ */
+public interface Messaging {
+    /**
+     * Publishes an event to all live members. Returns at once.
+     *
+     * <p>Delivery is at most once, and in order per publisher. Members that may have missed events
+     * are notified through {@link #onEventsLost}. A process does not receive events published
+     * before it started. {@code GossipDiscovery.leave} waits until the members have confirmed all
+     * events.
+     *
+     * @param name the event name that subscribers pass to {@link #subscribe}
+     * @param payload at most 64 KB; must not be changed afterwards
+     * @throws IllegalArgumentException if the name or the payload is too long
+     * @throws IllegalStateException if the event is refused: this node publishes faster than it can
+     *     send, is starting again after a failure, is leaving or is closed
+     */
+    void publish(String name, byte[] payload);
+
+    /**
+     * Passes all events with this name to the subscriber, from now on. All subscribers of this
+     * method share one {@link EventQueue}.
+     */
+    Subscription subscribe(String name, Consumer<UserEvent> subscriber);
+
+    /**
+     * Calls the listener when the subscribers of {@link #subscribe} may have missed events. The
+     * listener should clear every cache that relies on events, regardless of event name or
+     * publisher.
+     */
+    Subscription onEventsLost(Consumer<EventsLost> listener);
+
+    /**
+     * Creates a queue with a thread of its own, for subscribers that must not wait for others, or
+     * that are slow. The thread runs only while there is work.
+     *
+     * @param name part of the name of the thread
+     */
+    EventQueue newEventQueue(String name);
+
+    /** Asks all live members, see {@link #ask(String, byte[], Predicate, BiConsumer, Duration)}. */
+    CompletableFuture<Answers> ask(String name, byte[] payload, Duration timeout);
+
+    /**
+     * Sends a request to the selected live members. The future completes when all have answered, or
+     * on timeout. {@link Answers#missing} lists the members that did not answer. A handler gets the
+     * request at most once.
+     *
+     * <p>The future completes on a thread of this node. It is cancelled if this node fails or is
+     * closed first.
+     *
+     * @param payload at most 64 KB; must not be changed afterwards
+     * @param members selects members, for example by service, zone or label
+     * @param onAnswer receives each answer when it arrives, one at a time. The future does not wait
+     *     for it
+     * @throws IllegalArgumentException if the name or the payload is too long
+     * @throws IllegalStateException if too many requests are pending, or if this node has left or
+     *     is closed
+     */
+    CompletableFuture<Answers> ask(
+            String name,
+            byte[] payload,
+            Predicate<Member> members,
+            BiConsumer<NodeId, byte[]> onAnswer,
+            Duration timeout);
+
+    /**
+     * Registers the handler for {@link #ask} requests with this name, replacing any previous one.
+     *
+     * @param handler maps the request payload to the response payload: at most 64 KB, or null if
+     *     this member has no answer
+     */
+    Subscription answer(String name, Function<byte[], byte @Nullable []> handler);
+}

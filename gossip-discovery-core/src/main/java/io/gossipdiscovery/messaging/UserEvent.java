@@ -1,0 +1,13 @@
+package io.gossipdiscovery.messaging;
+
+import io.gossipdiscovery.model.NodeId;
+
+/**
+ * An event that an application has published to all members.
+ *
+ * @param publisher the node that published it
+ * @param number sequence number per publisher, starting at 1
+ * @param name tells subscribers what the event is about, such as {@code cache.clear}
+ * @param payload must not be changed
+ */
+public record UserEvent(NodeId publisher, long number, String name, byte[] payload) {}

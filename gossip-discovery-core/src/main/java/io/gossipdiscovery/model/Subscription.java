@@ -1,0 +1,11 @@
+package io.gossipdiscovery.model;
+
+/**
+ * Handle for removing a registered watcher, subscriber or handler. Thread-safe. Only this library
+ * implements this interface.
+ */
+public interface Subscription extends AutoCloseable {
+    /** Unregisters the callback. Does not wait for a running call to finish. */
+    @Override
+    void close();
+}

@@ -1,5 +1,0 @@
-/** Data types for publish/subscribe and request/response messaging between applications. */
-@NullMarked
-package io.gossipdiscovery.model.messaging;
-
-import org.jspecify.annotations.NullMarked;

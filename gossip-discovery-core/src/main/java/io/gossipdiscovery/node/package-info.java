@@ -1,5 +1,0 @@
-/** Runs one node: startup, shutdown, threads, logging. Start with {@link Node}. */
-@NullMarked
-package io.gossipdiscovery.node;
-
-import org.jspecify.annotations.NullMarked;

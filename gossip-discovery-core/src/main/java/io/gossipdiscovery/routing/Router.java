@@ -1,0 +1,247 @@
+package io.gossipdiscovery.routing;
+
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.routing.Route.Reason;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+
+/**
+ * Decides which instances of a service get calls.
+ *
+ * <pre>{@code
+ * Router router = Router.create().withFilter(instance -> instance.version().startsWith("2."));
+ * Route route = router.route(node.catalog(), "stock", System.nanoTime());
+ * }</pre>
+ *
+ * <p>An instance gets no calls if a filter rejects it, if it has no port, or if it is neither
+ * {@code UP} nor {@code DRAINING}. Of the others, the first group that is not empty gets the calls:
+ *
+ * <ol>
+ *   <li>{@code UP} instances
+ *   <li>{@code UP} instances on suspect nodes
+ *   <li>{@code DRAINING} instances, first those on nodes that reply
+ *   <li>instances to which a call has just failed
+ *   <li>{@linkplain Catalog#lost lost} instances, unless they are ejected or have refused
+ *   <li>ejected instances
+ * </ol>
+ *
+ * <p>An instance in the first group has a <em>penalty</em> if its node is flapping, or if it is
+ * ejected but connects again. Such instances are left out, unless they are more than half of the
+ * group.
+ *
+ * <p>Thread-safe, and takes no lock while nothing changes. Each {@code with} method returns a new
+ * router. Keep it, because it remembers its routes.
+ */
+public final class Router {
+    /** The cache is cleared once it holds more than this many services that no longer exist. */
+    private static final int MAX_OUTDATED = 64;
+
+    private final Predicate<Instance> filter;
+    private final CallHistory history;
+    private final boolean needsPort;
+    private final Map<String, Cached> cache = new ConcurrentHashMap<>();
+
+    private Router(Predicate<Instance> filter, CallHistory history, boolean needsPort) {
+        this.filter = filter;
+        this.history = history;
+        this.needsPort = needsPort;
+    }
+
+    /** Creates a router without filters, which knows nothing about earlier calls. */
+    public static Router create() {
+        return new Router(instance -> true, new CallHistory(Duration.ZERO), true);
+    }
+
+    /**
+     * Returns a router that also leaves out the instances which this filter rejects.
+     *
+     * @param filter must depend on the instance only, because its answer is kept until an instance
+     *     of the service changes. Runs on the thread of {@link #route}, which passes on its
+     *     exceptions
+     */
+    public Router withFilter(Predicate<Instance> filter) {
+        return new Router(this.filter.and(filter), history, needsPort);
+    }
+
+    /** Returns a router that avoids the instances to which the caller could not connect. */
+    public Router withCallHistory(CallHistory history) {
+        return new Router(filter, history, needsPort);
+    }
+
+    /** Returns a router that keeps instances without a port, for lists that nobody calls. */
+    public Router withInstancesWithoutPort() {
+        return new Router(filter, history, false);
+    }
+
+    /**
+     * Returns the instances of a service that get calls now.
+     *
+     * @param service the name, in any case. If it is unknown, the route has no instances
+     * @param nowNanos the time on the clock that the {@link CallHistory} gets, such as {@link
+     *     System#nanoTime}. Without a call history, it does not matter
+     */
+    public Route route(Catalog catalog, String service, long nowNanos) {
+        List<CatalogEntry> live = catalog.all(service);
+        List<CatalogEntry> lost = catalog.lost(service);
+        if (live.isEmpty() && lost.isEmpty()) {
+            return Route.EMPTY;
+        }
+        String name = (live.isEmpty() ? lost : live).get(0).instance().service();
+        long version = history.version(); // read first, so that a later change is noticed
+        Cached last = cache.get(name);
+        // Compare by identity: the catalog reuses a list until an instance changes.
+        if (last != null && (last.live != live || last.lost != lost)) {
+            last = null;
+        }
+        if (last != null && last.isValid(version, nowNanos)) {
+            return last.route;
+        }
+        Map<CatalogEntry, Group> groups = new LinkedHashMap<>();
+        long validNanos = Long.MAX_VALUE;
+        for (List<CatalogEntry> entries : List.of(live, lost)) {
+            for (CatalogEntry entry : entries) {
+                CallHistory.State calls = history.stateOf(entry);
+                groups.put(
+                        entry,
+                        isAccepted(entry, last) ? group(entry, calls, nowNanos) : Group.FILTERED);
+                if (calls.isEjected(nowNanos)) {
+                    validNanos = Math.min(validNanos, calls.remainingNanos(nowNanos));
+                }
+            }
+        }
+        Route route = decide(groups);
+        if (cache.size() > catalog.services().size() + MAX_OUTDATED) {
+            cache.clear();
+        }
+        cache.put(name, new Cached(live, lost, version, nowNanos, validNanos, route));
+        return route;
+    }
+
+    private boolean isAccepted(CatalogEntry entry, @Nullable Cached last) {
+        return last == null
+                ? filter.test(entry.instance())
+                : last.route.leftOut().get(entry) != Reason.FILTERED;
+    }
+
+    private Group group(CatalogEntry entry, CallHistory.State calls, long nowNanos) {
+        if (!entry.isUp() && !entry.isDraining()) {
+            return Group.NOT_UP;
+        }
+        if (needsPort && entry.instance().port() == 0) {
+            return Group.NO_PORT;
+        }
+        boolean isFailing = calls.isEjected(nowNanos) && !calls.connectsAgain();
+        if (entry.status() == MemberStatus.DEAD) {
+            if (calls.hasRefused()) {
+                return Group.LOST_AND_REFUSED;
+            }
+            if (isFailing) {
+                return Group.LOST_AND_EJECTED;
+            }
+            return calls.isAvoided() ? Group.LOST_AND_CALL_FAILED : Group.LOST;
+        }
+        if (isFailing) {
+            return Group.EJECTED;
+        }
+        if (calls.isAvoided()) {
+            return Group.CALL_FAILED;
+        }
+        if (entry.status() == MemberStatus.SUSPECT) {
+            return entry.isUp() ? Group.SUSPECT : Group.DRAINING_AND_SUSPECT;
+        }
+        if (entry.isDraining()) {
+            return Group.DRAINING;
+        }
+        if (calls.isEjected(nowNanos)) {
+            return Group.CONNECTS_AGAIN;
+        }
+        return entry.isFlapping() ? Group.FLAPPING : Group.HEALTHY;
+    }
+
+    private static Route decide(Map<CatalogEntry, Group> groups) {
+        long penalised = groups.values().stream().filter(Group::isPenalty).count();
+        if (penalised > Collections.frequency(groups.values(), Group.HEALTHY)) {
+            groups.replaceAll((entry, group) -> group.isPenalty() ? Group.HEALTHY : group);
+        }
+        Group best =
+                groups.values().stream()
+                        .filter(Group::mayBeCalled)
+                        .min(Comparator.naturalOrder())
+                        .orElse(Group.HEALTHY);
+        List<CatalogEntry> called = new ArrayList<>();
+        Map<CatalogEntry, Reason> leftOut = new LinkedHashMap<>();
+        groups.forEach(
+                (entry, group) -> {
+                    if (group == best || group.reason == null) {
+                        called.add(entry);
+                    } else {
+                        leftOut.put(entry, group.reason);
+                    }
+                });
+        return new Route(called, leftOut, best != Group.HEALTHY);
+    }
+
+    /** The groups of instances, best first. Those after {@link #EJECTED} never get a call. */
+    private enum Group {
+        HEALTHY(null),
+        FLAPPING(Reason.FLAPPING),
+        CONNECTS_AGAIN(Reason.EJECTED),
+        SUSPECT(Reason.SUSPECT),
+        DRAINING(Reason.DRAINING),
+        DRAINING_AND_SUSPECT(Reason.SUSPECT),
+        CALL_FAILED(Reason.CALL_FAILED),
+        LOST(Reason.LOST),
+        LOST_AND_CALL_FAILED(Reason.CALL_FAILED),
+        EJECTED(Reason.EJECTED),
+        LOST_AND_EJECTED(Reason.EJECTED),
+        LOST_AND_REFUSED(Reason.LOST),
+        NO_PORT(Reason.NO_PORT),
+        NOT_UP(Reason.NOT_UP),
+        FILTERED(Reason.FILTERED);
+
+        final @Nullable Reason reason;
+
+        Group(@Nullable Reason reason) {
+            this.reason = reason;
+        }
+
+        boolean isPenalty() {
+            return this == FLAPPING || this == CONNECTS_AGAIN;
+        }
+
+        boolean mayBeCalled() {
+            return compareTo(EJECTED) <= 0;
+        }
+    }
+
+    /**
+     * A route, and what it was made from.
+     *
+     * @param validNanos time until the first ejection ends
+     */
+    private record Cached(
+            List<CatalogEntry> live,
+            List<CatalogEntry> lost,
+            long historyVersion,
+            long sinceNanos,
+            long validNanos,
+            Route route) {
+
+        boolean isValid(long version, long nowNanos) {
+            return version == historyVersion && nowNanos - sinceNanos < validNanos;
+        }
+    }
+}

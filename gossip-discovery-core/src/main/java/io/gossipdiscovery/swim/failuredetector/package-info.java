@@ -1,5 +1,0 @@
-/** Probes members and decides who is suspect or dead. */
-@NullMarked
-package io.gossipdiscovery.swim.failuredetector;
-
-import org.jspecify.annotations.NullMarked;

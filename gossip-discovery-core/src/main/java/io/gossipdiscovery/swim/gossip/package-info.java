@@ -1,5 +1,0 @@
-/** Spreads rumors and builds packets. */
-@NullMarked
-package io.gossipdiscovery.swim.gossip;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Knows all members and merges what others report about them. */
-@NullMarked
-package io.gossipdiscovery.swim.membership;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-package io.gossipdiscovery.swim.message;
-
-/** How a packet travels. */
-public enum TransportKind {
-    UDP,
-    /** A new TCP connection for each protocol message of up to {@link WireFormat#MAX_TCP_BYTES}. */
-    TCP
-}

@@ -1,5 +1,0 @@
-/** The messages and rumors that nodes exchange, and their binary encoding. */
-@NullMarked
-package io.gossipdiscovery.swim.message;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The gossip protocol as a pure state machine. Start reading at {@link Swim}. */
-@NullMarked
-package io.gossipdiscovery.swim;
-
-import org.jspecify.annotations.NullMarked;

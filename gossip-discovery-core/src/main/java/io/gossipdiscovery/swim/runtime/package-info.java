@@ -1,5 +1,0 @@
-/** What every part of the protocol needs: timers, sending of packets, listeners and rate limits. */
-@NullMarked
-package io.gossipdiscovery.swim.runtime;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Joins the cluster and repairs differences between two nodes. */
-@NullMarked
-package io.gossipdiscovery.swim.sync;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,131 @@
+package io.gossipdiscovery.internal.attacks;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.config.ProbeConfig;
+import io.gossipdiscovery.internal.metrics.Counters;
+import io.gossipdiscovery.internal.node.Nodes;
+import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.transport.Await;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Member;
+
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Real nodes on loopback, with an attacker on the way between them. */
+final class TappedCluster implements AutoCloseable {
+    static final String NAME = "attacked";
+
+    /** Long enough that a busy machine causes no suspicion. */
+    private static final ProbeConfig PROBE =
+            GossipConfig.lan()
+                    .probe()
+                    .withInterval(Duration.ofSeconds(1))
+                    .withTimeout(Duration.ofMillis(300));
+
+    final TappedNetwork network = new TappedNetwork();
+    final MemberChanges changes = new MemberChanges();
+    private final String key;
+    private final Map<Integer, GossipDiscovery> nodes = new TreeMap<>();
+
+    /**
+     * Starts nodes with the numbers 1 to {@code size}.
+     *
+     * @param key the key of all nodes, or {@code plain}
+     */
+    TappedCluster(String key, int size) {
+        this.key = key;
+        IntStream.rangeClosed(1, size).forEach(this::start);
+        awaitAllKnown();
+    }
+
+    /** Starts a node. If it has run before, it keeps its address. */
+    void start(int number) {
+        GossipDiscovery before = nodes.get(number);
+        int port = before == null ? 0 : before.self().address().port();
+        GossipConfig config =
+                GossipConfig.local()
+                        .cluster(NAME)
+                        .bind("127.0.0." + number, port)
+                        .probe(PROBE)
+                        .key(key);
+        List<Address> seeds = nodes.values().stream().map(n -> n.self().address()).toList();
+        nodes.put(number, RunningNode.start(config, () -> seeds, network, changes));
+    }
+
+    GossipDiscovery node(int number) {
+        return nodes.get(number);
+    }
+
+    /** Returns the nodes that run, in the order of their numbers. */
+    List<GossipDiscovery> nodes() {
+        return nodes.values().stream().filter(GossipDiscovery::isRunning).toList();
+    }
+
+    void awaitAllKnown() {
+        Nodes.awaitAllKnown(nodes().toArray(GossipDiscovery[]::new));
+        for (GossipDiscovery node : nodes()) {
+            Await.until(
+                    node + " has the status and metadata of all",
+                    () -> node.members().stream().allMatch(TappedCluster::isComplete),
+                    node::members);
+        }
+    }
+
+    private static boolean isComplete(Member member) {
+        return !member.status().isLive() || member.incarnation() > 0 && member.isVisible();
+    }
+
+    List<Catalog> catalogs() {
+        return nodes().stream().map(GossipDiscovery::catalog).toList();
+    }
+
+    /** Waits until each node has probed all others once more, and got an answer. */
+    void awaitProbes() {
+        Map<GossipDiscovery, Long> expected = new LinkedHashMap<>();
+        for (GossipDiscovery node : nodes()) {
+            expected.put(node, answeredProbes(node) + nodes().size() - 1);
+            nodes().stream()
+                    .filter(other -> other != node)
+                    .forEach(other -> node.checkNow(other.self().address()));
+        }
+        expected.forEach(
+                (node, count) ->
+                        Await.until(
+                                node + " has " + count + " answers",
+                                () -> answeredProbes(node) >= count,
+                                node.diagnostics()::counters));
+    }
+
+    private static long answeredProbes(GossipDiscovery node) {
+        return node.diagnostics().counters().get("probes.answered");
+    }
+
+    /** Returns how many packets the nodes have rejected for these reasons. */
+    long rejected(Rejection... reasons) {
+        return nodes().stream()
+                .flatMap(
+                        node ->
+                                Stream.of(reasons)
+                                        .map(
+                                                reason ->
+                                                        node.diagnostics()
+                                                                .counters()
+                                                                .get(Counters.name(reason))))
+                .mapToLong(count -> count)
+                .sum();
+    }
+
+    @Override
+    public void close() {
+        nodes.values().forEach(GossipDiscovery::close);
+    }
+}

@@ -1,0 +1,65 @@
+package io.gossipdiscovery.internal.node;
+
+import static io.gossipdiscovery.internal.node.Nodes.awaitAllKnown;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.diagnostics.SettingsComparison;
+import io.gossipdiscovery.diagnostics.SettingsComparison.Difference;
+import io.gossipdiscovery.internal.encryption.EncryptionKey;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import java.time.Duration;
+import java.util.List;
+
+class CompareSettingsTest {
+    private static final String KEY = EncryptionKey.generate();
+
+    @RegisterExtension final Nodes nodes = new Nodes();
+
+    @Test
+    void theNodeThatDiffersIsNamed() {
+        GossipDiscovery one = start();
+        GossipDiscovery two = start(one.self().address().toString());
+        GossipDiscovery three =
+                nodes.start(
+                        "127.0.0.1",
+                        config ->
+                                config.key(KEY)
+                                        .seeds(one.self().address().toString())
+                                        .probe(GossipConfig.lan().probe()));
+        awaitAllKnown(one, two, three);
+        one.diagnostics().addSetting("library", "1");
+        two.diagnostics().addSetting("library", "2");
+        three.diagnostics().addSetting("library", "1");
+
+        SettingsComparison settings =
+                one.diagnostics().compareSettings(Duration.ofMinutes(1)).join();
+        assertThat(settings.members()).hasSize(3);
+        assertThat(settings.missing()).isEmpty();
+        assertThat(settings.differences())
+                .containsExactly(
+                        new Difference("library", "2", "1", List.of(name(two))),
+                        new Difference("probe.interval", "1s", "0.5s", List.of(name(three))),
+                        new Difference("probe.timeout", "0.2s", "0.15s", List.of(name(three))));
+        assertThat(settings.common())
+                .containsKeys("version", "java", "security.keys")
+                .containsEntry("security.mode", "auto")
+                .containsEntry("dissemination.mode", "push_pull")
+                .containsEntry("probe.health-ceiling", "8")
+                .containsEntry("probe.interval", "0.5s");
+        assertThat(settings.toString()).doesNotContain(KEY);
+    }
+
+    private GossipDiscovery start(String... seeds) {
+        return nodes.start("127.0.0.1", config -> config.key(KEY).seeds(seeds));
+    }
+
+    private static String name(GossipDiscovery node) {
+        return node.self().address().toString();
+    }
+}

@@ -1,0 +1,99 @@
+package io.gossipdiscovery.internal.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.transport.Await;
+import io.gossipdiscovery.internal.transport.EventLoopThread;
+import io.gossipdiscovery.internal.transport.Transport;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Instance;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Two nodes lose their gossip. Only an instance that may still answer calls stays a last resort.
+ */
+class LostInstancesTest {
+    @RegisterExtension final Nodes nodes = new Nodes();
+    private volatile boolean isCut;
+    private volatile boolean isMachineGone;
+
+    @Test
+    void onlyAnInstanceWhosePortAcceptsAConnectionIsKept() throws IOException {
+        try (ServerSocket running = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
+                Socket closed = new Socket()) {
+            closed.bind(new InetSocketAddress("127.0.0.1", 0));
+            GossipDiscovery caller = start(List.of());
+            GossipDiscovery owner = start(List.of(caller.self().address()));
+            owner.register(Instance.of("running", "1", "127.0.0.1", running.getLocalPort()));
+            owner.register(Instance.of("closed", "1", "127.0.0.1", closed.getLocalPort()));
+            owner.register(Instance.of("silent", "1", "127.0.0.2", running.getLocalPort()));
+            Await.until("all are known", () -> caller.catalog().services().size() == 3);
+
+            isCut = true;
+
+            Await.until(
+                    "two are dropped",
+                    () -> caller.catalog().services().size() < 2,
+                    caller::catalog);
+            assertThat(caller.catalog().services()).containsExactly("running");
+            assertThat(caller.route("running").instances()).hasSize(1);
+            assertThat(caller.route("running").isFallback()).isTrue();
+
+            isMachineGone = true;
+            caller.checkNow(owner.self().address());
+
+            Await.until("the last is dropped", () -> caller.catalog().services().isEmpty());
+
+            isCut = false;
+
+            Await.until("all are back", () -> caller.catalog().all("closed").size() == 1);
+        }
+    }
+
+    private GossipDiscovery start(List<Address> seeds) {
+        return nodes.add(
+                RunningNode.start(
+                        GossipConfig.local().cluster("test"), () -> seeds, new Firewall()));
+    }
+
+    /**
+     * Real sockets. While the gossip is cut, nodes send nothing. The machine of "silent" never
+     * answers.
+     */
+    private final class Firewall implements Network {
+        @Override
+        public Transport bind(EventLoopThread loop, InetAddress ip, int port) throws IOException {
+            Transport sockets = SOCKETS.bind(loop, ip, port);
+            return (Transport)
+                    Proxy.newProxyInstance(
+                            getClass().getClassLoader(),
+                            new Class<?>[] {Transport.class},
+                            (proxy, method, arguments) ->
+                                    isCut && method.getName().matches("send.*|openLifeline")
+                                            ? null
+                                            : method.invoke(sockets, arguments));
+        }
+
+        @Override
+        public boolean accepts(Instance instance, Duration timeout) {
+            while (instance.service().equals("silent") && !Thread.currentThread().isInterrupted()) {
+                LockSupport.park();
+            }
+            return !isMachineGone && SOCKETS.accepts(instance, timeout);
+        }
+    }
+}

@@ -1,0 +1,218 @@
+package io.gossipdiscovery.internal.node;
+
+import static io.gossipdiscovery.internal.node.Nodes.awaitAllKnown;
+import static io.gossipdiscovery.internal.node.Nodes.instance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.internal.callbacks.CallbackQueue;
+import io.gossipdiscovery.internal.callbacks.SubscriberQueue;
+import io.gossipdiscovery.internal.common.Limits;
+import io.gossipdiscovery.internal.transport.Await;
+import io.gossipdiscovery.messaging.Answers;
+import io.gossipdiscovery.messaging.UserEvent;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
+
+class MessagingTest {
+    private static final Duration LONG = Duration.ofMinutes(1);
+    private static final byte[] NOTHING = {};
+
+    @RegisterExtension final Nodes nodes = new Nodes();
+
+    @Test
+    void allNodesGetEachEventOnceAndInOrder() {
+        GossipDiscovery[] all = three();
+        List<Queue<String>> received = new ArrayList<>();
+        for (GossipDiscovery node : all) {
+            Queue<String> texts = new ConcurrentLinkedQueue<>();
+            node.messaging().subscribe("test", event -> texts.add(text(event.payload())));
+            received.add(texts);
+        }
+        List<String> sent = IntStream.range(0, 1000).mapToObj(Integer::toString).toList();
+        sent.forEach(text -> all[1].messaging().publish("test", bytes(text)));
+        all[1].messaging().publish("other", NOTHING);
+        all[1].messaging().publish("test", bytes("end"));
+        List<String> expected = new ArrayList<>(sent);
+        expected.add("end");
+        for (Queue<String> texts : received) {
+            Await.until("all arrived", () -> texts.contains("end"), texts::size);
+            assertThat(texts).containsExactlyElementsOf(expected);
+        }
+    }
+
+    @Test
+    void anEventMayBeLarge() {
+        GossipDiscovery[] all = three();
+        byte[] large = new byte[Limits.PAYLOAD_BYTES];
+        large[large.length - 1] = 7;
+        Queue<byte[]> received = new ConcurrentLinkedQueue<>();
+        all[0].messaging().subscribe("test", event -> received.add(event.payload()));
+        all[1].messaging().publish("test", large);
+        Await.until("it arrived", () -> !received.isEmpty());
+        assertThat(received.remove()).isEqualTo(large);
+        assertThatThrownBy(() -> all[1].messaging().publish("test", new byte[large.length + 1]))
+                .isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @Test
+    void subscribersThatFailOrEndDoNotStopOthers() {
+        GossipDiscovery one = nodes.at("127.0.0.1");
+        Queue<String> received = new ConcurrentLinkedQueue<>();
+        one.messaging()
+                .subscribe(
+                        "test",
+                        event -> {
+                            throw new IllegalStateException("a subscriber that fails");
+                        });
+        one.messaging().subscribe("test", event -> received.add("ended")).close();
+        one.messaging().subscribe("test", event -> received.add("running"));
+        one.messaging().publish("test", NOTHING);
+        one.messaging().publish("test", NOTHING);
+        Await.until("both arrived", () -> received.size() == 2);
+        assertThat(received).containsOnly("running");
+    }
+
+    @Test
+    void aSlowSubscriberLearnsThatEventsAreLost() {
+        CountDownLatch end = new CountDownLatch(1);
+        ExecutorService thread = Executors.newSingleThreadExecutor();
+        thread.execute(() -> awaitUninterruptibly(end));
+        SubscriberQueue queue = new SubscriberQueue(thread, closed -> {});
+        Queue<String> received = new ConcurrentLinkedQueue<>();
+        queue.subscribe("test", event -> received.add("event " + event.number()));
+        queue.onEventsLost(lost -> received.add("lost " + lost.from() + "-" + lost.to()));
+        GossipDiscovery publisher = nodes.at("127.0.0.1");
+        int fitting = (int) (CallbackQueue.MAX_WAITING_BYTES / Limits.PAYLOAD_BYTES);
+
+        for (long number = 1; number <= fitting + 2; number++) {
+            queue.eventReceived(
+                    new UserEvent(
+                            publisher.self(), number, "test", new byte[Limits.PAYLOAD_BYTES]));
+        }
+        end.countDown();
+        queue.shutDown();
+        Await.until("all were passed on", thread::isTerminated);
+
+        assertThat(received)
+                .hasSize(fitting + 1)
+                .contains("event 1", "event " + fitting)
+                .last()
+                .isEqualTo("lost " + (fitting + 1) + "-" + (fitting + 2));
+    }
+
+    @Test
+    void aNodeThatPublishesTooMuchGetsAnError() {
+        GossipDiscovery one = nodes.at("127.0.0.1");
+        byte[] large = new byte[Limits.PAYLOAD_BYTES];
+        assertThatThrownBy(
+                        () -> {
+                            while (true) {
+                                one.messaging().publish("test", large);
+                            }
+                        })
+                .isInstanceOf(IllegalStateException.class)
+                .hasMessageContaining("Publish fewer or smaller events");
+    }
+
+    @Test
+    void aQuestionEndsWithAllAnswers() {
+        GossipDiscovery[] all = three();
+        all[0].register(instance("cart", "1"));
+        all[0].awaitVisible(1, LONG).join();
+        all[0].messaging().answer("name", question -> bytes("zero"));
+        all[1].messaging().answer("name", question -> question);
+        Queue<String> single = new ConcurrentLinkedQueue<>();
+        Answers answers =
+                all[1].messaging()
+                        .ask(
+                                "name",
+                                bytes("one"),
+                                member -> true,
+                                (member, answer) -> single.add(text(answer)),
+                                LONG)
+                        .join();
+        assertThat(answers.missing()).isEmpty();
+        assertThat(answers.answers()).hasSize(2);
+        assertThat(answers.answers().get(all[0].self())).isEqualTo(bytes("zero"));
+        assertThat(answers.answers().get(all[1].self())).isEqualTo(bytes("one"));
+        Await.until("both were passed on", () -> single.size() == 2);
+
+        Answers carts =
+                all[2].messaging()
+                        .ask(
+                                "name",
+                                NOTHING,
+                                member -> !member.instances().isEmpty(),
+                                (member, answer) -> {},
+                                LONG)
+                        .join();
+        assertThat(carts.answers()).containsOnlyKeys(all[0].self());
+    }
+
+    @Test
+    void aQuestionNamesMembersThatDoNotAnswer() {
+        GossipDiscovery[] all = three();
+        CountDownLatch end = new CountDownLatch(1);
+        all[0].messaging()
+                .answer(
+                        "test",
+                        question -> {
+                            awaitUninterruptibly(end);
+                            return NOTHING;
+                        });
+        all[1].messaging().answer("test", question -> new byte[Limits.PAYLOAD_BYTES]);
+        Answers answers = all[2].messaging().ask("test", NOTHING, Duration.ofSeconds(3)).join();
+        end.countDown();
+        assertThat(answers.answers()).containsOnlyKeys(all[1].self());
+        assertThat(answers.missing()).containsExactly(all[0].self());
+    }
+
+    @Test
+    void aClosedNodeSendsNothing() {
+        GossipDiscovery one = nodes.at("127.0.0.1");
+        one.close();
+        assertThatThrownBy(() -> one.messaging().publish("test", NOTHING))
+                .isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() -> one.messaging().ask("test", NOTHING, LONG))
+                .isInstanceOf(IllegalStateException.class);
+    }
+
+    private static void awaitUninterruptibly(CountDownLatch end) {
+        try {
+            end.await();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private GossipDiscovery[] three() {
+        GossipDiscovery one = nodes.at("127.0.0.1");
+        GossipDiscovery two = nodes.at("127.0.0.1", one);
+        GossipDiscovery three = nodes.at("127.0.0.1", one);
+        awaitAllKnown(one, two, three);
+        return new GossipDiscovery[] {one, two, three};
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static String text(byte[] bytes) {
+        return new String(bytes, StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,153 @@
+package io.gossipdiscovery.internal.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.internal.catalog.MemberCatalog;
+import io.gossipdiscovery.internal.swim.runtime.SwimListener;
+import io.gossipdiscovery.internal.transport.Await;
+import io.gossipdiscovery.messaging.UserEvent;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** Messages in bursts, at a stop, and while code of the application is stuck. */
+class MessagingUnderStrainTest {
+    private static final Duration LONG = Duration.ofMinutes(1);
+    private static final byte[] NOTHING = {};
+
+    @RegisterExtension final Nodes nodes = new Nodes();
+    private final GossipDiscovery one = nodes.at("127.0.0.1");
+    private final AtomicInteger received = new AtomicInteger();
+    private final AtomicInteger losses = new AtomicInteger();
+
+    /** Stuck callbacks wait for this. */
+    private final CompletableFuture<Void> release = new CompletableFuture<>();
+
+    @AfterEach
+    void releaseCallbacks() {
+        release.complete(null);
+    }
+
+    @Test
+    void aJobThatPublishesAndLeavesAtOnceLosesNothing() {
+        countEvents();
+        GossipDiscovery job = nodes.at("127.0.0.1", one);
+
+        for (int i = 0; i < 5_000; i++) {
+            job.messaging().publish("test", new byte[20]);
+        }
+        job.leave(LONG).join();
+
+        Await.until("all arrived", () -> received.get() == 5_000, received::get);
+        assertThat(losses).hasValue(0);
+    }
+
+    @Test
+    void eachAcceptedEventOfABurstArrives() {
+        countEvents();
+        CompletableFuture<Void> isSlow = new CompletableFuture<>();
+        SwimListener slowAtFirst =
+                new SwimListener() {
+                    @Override
+                    public void eventReceived(UserEvent event) {
+                        isSlow.complete(null);
+                        release.join();
+                    }
+                };
+        // Its event loop sends nothing during the burst.
+        GossipDiscovery publisher = nodes.at("127.0.0.1", one, slowAtFirst);
+        Nodes.awaitAllKnown(one, publisher);
+        publisher.messaging().publish("other", NOTHING);
+        isSlow.join();
+
+        int accepted = 0;
+        for (int i = 0; i < 100_000; i++) {
+            try {
+                publisher.messaging().publish("test", new byte[20]);
+                accepted++;
+            } catch (IllegalStateException e) {
+                assertThat(e.getMessage()).contains("Publish fewer");
+            }
+        }
+        release.complete(null);
+
+        int expected = accepted;
+        Await.until("all arrived", () -> received.get() == expected || losses.get() > 0);
+        assertThat(losses).hasValue(0);
+        assertThat(accepted).isBetween(10_000, 99_999);
+    }
+
+    @Test
+    void aStuckSubscriberDelaysNoWatcherAndNoQuestion() {
+        one.messaging()
+                .subscribe(
+                        "test",
+                        event -> {
+                            received.incrementAndGet();
+                            release.join();
+                        });
+        one.messaging().answer("name", question -> question);
+        AtomicReference<Catalog> watched = new AtomicReference<>(MemberCatalog.EMPTY);
+        one.watch(watched::set);
+        one.messaging().publish("test", NOTHING);
+        Await.until("the subscriber is stuck", () -> received.get() == 1);
+
+        one.register(Nodes.instance("cart", "1"));
+
+        Await.until("the watcher is called", () -> watched.get().services().contains("cart"));
+        assertThat(one.messaging().ask("name", NOTHING, LONG).join().answers()).hasSize(1);
+    }
+
+    @Test
+    void aStuckHandlerDelaysNoEventAndNoComparisonOfSettings() {
+        countEvents();
+        one.messaging()
+                .answer(
+                        "stuck",
+                        question -> {
+                            release.join();
+                            return null;
+                        });
+        one.messaging().ask("stuck", NOTHING, LONG);
+
+        one.messaging().publish("test", NOTHING);
+
+        Await.until("the event arrives", () -> received.get() == 1);
+        assertThat(one.diagnostics().compareSettings(LONG).join()).isNotNull();
+    }
+
+    @Test
+    void answersForAStuckCallbackDoNotPileUp() {
+        one.messaging().answer("name", question -> question);
+
+        assertThatThrownBy(
+                        () -> {
+                            for (int i = 0; i < 900; i++) {
+                                one.messaging()
+                                        .ask(
+                                                "name",
+                                                NOTHING,
+                                                any -> true,
+                                                (member, answer) -> release.join(),
+                                                Duration.ofMillis(20))
+                                        .join();
+                            }
+                        })
+                .isInstanceOf(IllegalStateException.class)
+                .hasMessageContaining("questions");
+    }
+
+    private void countEvents() {
+        one.messaging().subscribe("test", event -> received.incrementAndGet());
+        one.messaging().onEventsLost(lost -> losses.incrementAndGet());
+    }
+}

@@ -1,0 +1,100 @@
+package io.gossipdiscovery.internal.node;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.swim.runtime.SwimListener;
+import io.gossipdiscovery.internal.transport.Await;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.MemberStatus;
+
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/** Nodes on loopback, closed after each test. */
+public final class Nodes implements AfterEachCallback {
+    private final List<GossipDiscovery> nodes = new ArrayList<>();
+
+    /** Starts a node without seeds on any free port. */
+    GossipDiscovery at(String host, SwimListener... instruments) {
+        return start(host, config -> config, instruments);
+    }
+
+    /** Starts a node with another one as its seed. */
+    GossipDiscovery at(String host, GossipDiscovery seed, SwimListener... instruments) {
+        return start(host, config -> config.seeds(seed.self().address().toString()), instruments);
+    }
+
+    GossipDiscovery start(
+            String host, UnaryOperator<GossipConfig> differences, SwimListener... instruments) {
+        GossipConfig config = GossipConfig.local().cluster("test").bind(host, 0);
+        return add(RunningNode.start(differences.apply(config), instruments));
+    }
+
+    public GossipDiscovery add(GossipDiscovery node) {
+        nodes.add(node);
+        return node;
+    }
+
+    @Override
+    public void afterEach(ExtensionContext context) {
+        nodes.forEach(GossipDiscovery::close);
+        nodes.clear();
+    }
+
+    public static Instance instance(String service, String id) {
+        return Instance.of(service, id, "127.0.0.1", 8080);
+    }
+
+    /** Waits until each node considers exactly these nodes alive. */
+    public static void awaitAllKnown(GossipDiscovery... nodes) {
+        Set<Address> all =
+                Arrays.stream(nodes).map(node -> node.self().address()).collect(Collectors.toSet());
+        for (GossipDiscovery node : nodes) {
+            Await.until(node + " knows all", () -> live(node).equals(all), node::members);
+        }
+    }
+
+    public static void awaitStatus(GossipDiscovery node, Address of, MemberStatus status) {
+        Await.until(
+                of + " is " + status,
+                () -> member(node, of).map(m -> m.status() == status).orElse(false),
+                node::members);
+    }
+
+    /** Waits until the node lists exactly these instance ids for the service. */
+    public static void awaitListed(GossipDiscovery node, String service, String... ids) {
+        Await.until(
+                service + " has " + List.of(ids),
+                () -> ids(node, service).equals(Set.of(ids)),
+                () -> node.catalog().all(service));
+    }
+
+    static Set<String> ids(GossipDiscovery node, String service) {
+        return node.catalog().all(service).stream()
+                .map(CatalogEntry::instance)
+                .map(Instance::id)
+                .collect(Collectors.toSet());
+    }
+
+    public static Optional<Member> member(GossipDiscovery node, Address address) {
+        return node.members().stream().filter(m -> m.id().address().equals(address)).findAny();
+    }
+
+    private static Set<Address> live(GossipDiscovery node) {
+        return node.members().stream()
+                .filter(member -> member.status().isLive())
+                .map(member -> member.id().address())
+                .collect(Collectors.toSet());
+    }
+}

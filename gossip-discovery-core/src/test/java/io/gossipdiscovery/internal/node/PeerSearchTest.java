@@ -1,0 +1,114 @@
+package io.gossipdiscovery.internal.node;
+
+import static io.gossipdiscovery.internal.node.Nodes.awaitAllKnown;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.config.SeedSource;
+import io.gossipdiscovery.internal.seeds.Seeds;
+import io.gossipdiscovery.internal.transport.Await;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+class PeerSearchTest {
+    @RegisterExtension final Nodes nodes = new Nodes();
+
+    @Test
+    void aFileThatIsWrittenLaterLeadsToTheCluster(@TempDir Path directory) throws IOException {
+        GossipDiscovery one = nodes.at("127.0.0.1");
+        Path file = directory.resolve("seeds");
+        GossipDiscovery two = nodes.start("127.0.0.2", config -> config.seeds("file:" + file));
+        Files.writeString(file, one.self().address().toString());
+        awaitAllKnown(one, two);
+    }
+
+    @Test
+    void eachSeedIsExplained() throws IOException {
+        int port;
+        try (ServerSocket free = new ServerSocket(0)) {
+            port = free.getLocalPort();
+        }
+        GossipDiscovery other = nodes.start("127.0.0.2", config -> config.cluster("other"));
+        String stranger = other.self().address().toString();
+        String gone = "127.0.0.1:" + port;
+        GossipDiscovery node = nodes.start("127.0.0.1", config -> config.seeds(gone, stranger));
+        Await.until(
+                "both reasons are known",
+                () ->
+                        node.diagnostics()
+                                .explainSeeds()
+                                .equals(
+                                        List.of(
+                                                gone + " (connection refused)",
+                                                stranger + " (not a node of this cluster)")),
+                node.diagnostics()::explainSeeds);
+    }
+
+    @Test
+    void aNodeWithoutPeersAsksAgainAfterAFailure() {
+        GossipDiscovery one = nodes.at("127.0.0.1");
+        AtomicInteger calls = new AtomicInteger();
+        SeedSource unreliable =
+                () -> {
+                    if (calls.incrementAndGet() == 1) {
+                        throw new IllegalStateException("on purpose: the first look-up fails");
+                    }
+                    return List.of(one.self().address());
+                };
+        awaitAllKnown(one, start("127.0.0.2", unreliable));
+    }
+
+    @Test
+    void aSourceThatHangsBlocksNeitherStartNorJoinNorClose() {
+        GossipDiscovery one = nodes.at("127.0.0.1");
+        CountDownLatch called = new CountDownLatch(1);
+        CompletableFuture<String> end = new CompletableFuture<>();
+        SeedSource hanging =
+                () -> {
+                    called.countDown();
+                    try {
+                        TimeUnit.DAYS.sleep(1);
+                    } catch (InterruptedException e) {
+                        end.complete("interrupted");
+                    }
+                    return List.of();
+                };
+        SeedSource known = Seeds.parse(one.self().address().toString());
+
+        GossipDiscovery two = start("127.0.0.2", hanging, known);
+
+        awaitAllKnown(one, two);
+        Await.until("it hangs", () -> called.getCount() == 0);
+        assertThat(two.diagnostics().seeds().get(0).failure()).isEqualTo("no answer yet");
+        two.close();
+        assertThat(two.isRunning()).isFalse();
+        assertThat(end.join()).isEqualTo("interrupted");
+    }
+
+    @Test
+    void aNameLeadsToTheCluster() {
+        GossipDiscovery one = nodes.at("127.0.0.1");
+        String seed = "localhost:" + one.self().address().port();
+        GossipDiscovery two = nodes.start("127.0.0.2", config -> config.seeds(seed));
+        awaitAllKnown(one, two);
+    }
+
+    private GossipDiscovery start(String ip, SeedSource... seeds) {
+        GossipConfig config = GossipConfig.local().cluster("test").bind(ip, 0);
+        return nodes.add(GossipDiscovery.start(config, seeds));
+    }
+}

@@ -1,0 +1,47 @@
+package io.gossipdiscovery.internal.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.internal.transport.Await;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+class ReachabilityTest {
+    @RegisterExtension final Nodes nodes = new Nodes();
+
+    @Test
+    void aWrongAdvertisedAddressIsNoticed() {
+        GossipDiscovery one = nodes.at("127.0.0.1");
+        GossipDiscovery two =
+                nodes.start(
+                        "127.0.0.2",
+                        config ->
+                                config.bind(
+                                                it ->
+                                                        it.withAddress("127.0.0.2")
+                                                                .withAdvertisedAddress("127.0.0.3"))
+                                        .seeds(one.self().address().toString()));
+
+        Await.until("it is unreached", two.diagnostics()::isUnreached, two.diagnostics()::counters);
+
+        assertThat(two.diagnostics().counters()).containsEntry("probes.received", 0L);
+        assertThat(one.diagnostics().isUnreached()).isFalse();
+    }
+
+    @Test
+    void aNodeThatIsProbedIsReachable() {
+        GossipDiscovery one = nodes.at("127.0.0.1");
+        GossipDiscovery two = nodes.at("127.0.0.2", one);
+
+        Await.until("both are probed", () -> isProbed(one) && isProbed(two));
+
+        assertThat(one.diagnostics().isUnreached()).isFalse();
+        assertThat(two.diagnostics().isUnreached()).isFalse();
+    }
+
+    private static boolean isProbed(GossipDiscovery node) {
+        return node.diagnostics().counters().get("probes.received") > 0;
+    }
+}

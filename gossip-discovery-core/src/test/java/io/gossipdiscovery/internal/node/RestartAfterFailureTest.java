@@ -1,0 +1,144 @@
+package io.gossipdiscovery.internal.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.seeds.Seeds;
+import io.gossipdiscovery.internal.swim.runtime.SwimListener;
+import io.gossipdiscovery.internal.transport.Await;
+import io.gossipdiscovery.messaging.Answers;
+import io.gossipdiscovery.messaging.EventsLost;
+import io.gossipdiscovery.messaging.UserEvent;
+import io.gossipdiscovery.model.NodeId;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** An {@link OutOfMemoryError} interrupts the event loop of a node. */
+class RestartAfterFailureTest {
+    private static final Duration LONG = Duration.ofMinutes(1);
+    private static final byte[] NOTHING = {};
+
+    @RegisterExtension final Nodes nodes = new Nodes();
+    private final GossipDiscovery peer = nodes.at("127.0.0.1");
+    private final AtomicInteger refusedBinds = new AtomicInteger();
+    private volatile boolean mayBind = true;
+    private final GossipDiscovery node = start();
+
+    @BeforeEach
+    void register() {
+        peer.register(Nodes.instance("stock", "1"));
+        node.register(Nodes.instance("cart", "1"));
+        Nodes.awaitListed(node, "stock", "1");
+        Nodes.awaitListed(peer, "cart", "1");
+    }
+
+    @Test
+    void theNodeStartsAgainAndItsCatalogIsNeverEmpty() {
+        NodeId before = node.self();
+        Queue<Integer> listed = new ConcurrentLinkedQueue<>();
+        node.watch(catalog -> listed.add(catalog.all("stock").size()));
+
+        fail();
+        node.register(Nodes.instance("cart", "2"));
+        peer.register(Nodes.instance("prices", "1"));
+
+        Nodes.awaitListed(node, "prices", "1");
+        Nodes.awaitListed(peer, "cart", "1", "2");
+        assertThat(node.diagnostics().failure()).isEmpty();
+        assertThat(node.self().address()).isEqualTo(before.address());
+        assertThat(node.self().generation()).isGreaterThan(before.generation());
+        assertThat(listed).containsOnly(1);
+    }
+
+    @Test
+    void bothSidesLearnThatEventsMayBeLost() {
+        CompletableFuture<EventsLost> here = new CompletableFuture<>();
+        CompletableFuture<EventsLost> there = new CompletableFuture<>();
+        node.messaging().onEventsLost(here::complete);
+        peer.messaging().onEventsLost(there::complete);
+        peer.messaging()
+                .answer(
+                        "never",
+                        question -> {
+                            throw new IllegalStateException("no answer");
+                        });
+        CompletableFuture<Answers> open = node.messaging().ask("never", NOTHING, LONG);
+
+        fail();
+
+        Await.until("both are told", () -> here.isDone() && there.isDone());
+        Await.until("the question has ended", open::isCancelled);
+    }
+
+    @Test
+    void aNodeThatCannotStartAgainSaysSoAndKeepsTrying() {
+        mayBind = false;
+        fail();
+        Await.until("it has tried", () -> refusedBinds.get() > 0);
+
+        assertThat(node.diagnostics().failure()).get().asString().contains("OutOfMemoryError");
+        assertThat(node.route("stock").entries()).hasSize(1);
+        assertThatThrownBy(() -> node.messaging().publish("test", NOTHING))
+                .isInstanceOf(IllegalStateException.class);
+        assertThat(node.awaitVisible(1, LONG)).isCompletedExceptionally();
+
+        mayBind = true;
+        Await.until("it works", () -> node.diagnostics().failure().isEmpty());
+    }
+
+    @Test
+    void aFailedNodeCanLeave() {
+        mayBind = false;
+        fail();
+
+        node.leave(LONG).join();
+
+        assertThat(node.isRunning()).isFalse();
+    }
+
+    private void fail() {
+        long failures = node.diagnostics().counters().get("failures");
+        node.messaging().publish("fail", NOTHING);
+        Await.until(
+                "it has failed", () -> node.diagnostics().counters().get("failures") > failures);
+    }
+
+    private GossipDiscovery start() {
+        Network network =
+                (loop, ip, port) -> {
+                    if (!mayBind) {
+                        refusedBinds.incrementAndGet();
+                        throw new IOException("a test");
+                    }
+                    return Network.SOCKETS.bind(loop, ip, port);
+                };
+        SwimListener failing =
+                new SwimListener() {
+                    @Override
+                    public void eventReceived(UserEvent event) {
+                        if (event.name().equals("fail")) {
+                            throw new OutOfMemoryError("a test");
+                        }
+                    }
+                };
+        Seeds seeds = Seeds.parse(List.of(peer.self().address().toString()));
+        return nodes.add(
+                RunningNode.start(
+                        GossipConfig.local().cluster("test").bind("127.0.0.1", 0),
+                        seeds,
+                        network,
+                        failing));
+    }
+}

@@ -1,0 +1,35 @@
+package io.gossipdiscovery.internal.node;
+
+import static io.gossipdiscovery.internal.node.Nodes.instance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.internal.transport.Await;
+import io.gossipdiscovery.model.Instance;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+class UnreachableInstancesTest {
+    @RegisterExtension final Nodes nodes = new Nodes();
+
+    @Test
+    void aCallerReportsAnUnreachableInstanceToItsNode() {
+        GossipDiscovery stock = nodes.at("127.0.0.1");
+        GossipDiscovery cart = nodes.at("127.0.0.2", stock);
+        Instance wrong = Instance.of("stock", "1", "10.9.9.9", 1);
+        stock.register(wrong);
+        stock.register(instance("stock", "2"));
+        Nodes.awaitListed(cart, "stock", "1", "2");
+        assertThat(stock.diagnostics().unreachableInstances()).isEmpty();
+
+        cart.diagnostics().reportUnreachable(stock.self(), Instance.of("stock", "9", "1.2.3.4", 5));
+        cart.diagnostics().reportUnreachable(stock.self(), wrong);
+        Await.until("stock knows", () -> !stock.diagnostics().unreachableInstances().isEmpty());
+        assertThat(stock.diagnostics().unreachableInstances()).containsExactly(wrong);
+
+        stock.deregister(wrong);
+        Await.until("corrected", () -> stock.diagnostics().unreachableInstances().isEmpty());
+    }
+}

@@ -1,0 +1,161 @@
+package io.gossipdiscovery.internal.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossipdiscovery.model.Subscription;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+
+class WatchersTest {
+    private int latest;
+    private final Watchers watchers = new Watchers();
+    private final Deque<Runnable> waiting = new ArrayDeque<>();
+    private final List<Integer> seen = new ArrayList<>();
+
+    @Test
+    void aNewWatcherGetsTheCurrentSnapshot() {
+        publish(1);
+        watch(seen::add, waiting::add);
+        assertThat(seen).as("not on the caller's thread").isEmpty();
+        runAll();
+        assertThat(seen).containsExactly(1);
+    }
+
+    @Test
+    void aSlowWatcherSkipsSnapshots() {
+        watch(seen::add, waiting::add);
+        publish(1);
+        publish(2);
+        publish(3);
+        assertThat(waiting).hasSize(1);
+        runAll();
+        assertThat(seen).containsExactly(3);
+    }
+
+    @Test
+    void callsOfOneWatcherDoNotOverlap() throws InterruptedException {
+        List<Thread> others = new ArrayList<>();
+        watch(
+                snapshot -> {
+                    if (others.isEmpty()) {
+                        publish(1);
+                        publish(2);
+                        Thread other = new Thread(waiting.remove());
+                        others.add(other);
+                        other.start();
+                        while (other.getState() == Thread.State.RUNNABLE) {
+                            Thread.onSpinWait();
+                        }
+                    }
+                    seen.add(snapshot);
+                },
+                waiting::add);
+        runAll();
+        others.get(0).join();
+        assertThat(seen).containsExactly(0, 2);
+    }
+
+    @Test
+    void anUnchangedSnapshotIsNotShownAgain() {
+        watch(seen::add, waiting::add);
+        runAll();
+        watchers.changed();
+        runAll();
+        assertThat(seen).containsExactly(0);
+    }
+
+    @Test
+    void anExecutorThatFailsDoesNotDisturbOtherWatchers() {
+        RuntimeException thrown = new IllegalStateException("the application's executor");
+        boolean[] fails = {true};
+        watch(
+                seen::add,
+                task -> {
+                    if (fails[0]) {
+                        throw thrown;
+                    }
+                    waiting.add(task);
+                });
+        watch(seen::add, waiting::add);
+        runAll();
+        fails[0] = false;
+        publish(1);
+        runAll();
+        assertThat(seen).containsExactly(0, 1, 1);
+    }
+
+    @Test
+    void aWatcherThatThrowsGoesOn() {
+        RuntimeException thrown = new IllegalStateException("the application's");
+        watch(
+                snapshot -> {
+                    seen.add(snapshot);
+                    throw thrown;
+                },
+                waiting::add);
+        watch(seen::add, waiting::add);
+        runAll();
+        publish(1);
+        runAll();
+        assertThat(seen).containsExactly(0, 0, 1, 1);
+    }
+
+    @Test
+    void noCallBeginsOnceASubscriptionIsClosed() {
+        Subscription subscription = watch(seen::add, waiting::add);
+        subscription.close();
+        runAll();
+        publish(1);
+        assertThat(waiting).isEmpty();
+        assertThat(seen).isEmpty();
+    }
+
+    @Test
+    void closeRemovesAllWatchers() {
+        watch(seen::add, waiting::add);
+        watchers.close();
+        watch(seen::add, waiting::add);
+        runAll();
+        assertThat(seen).isEmpty();
+    }
+
+    @Test
+    void anExecutorThatRefusesIsTriedAgain() {
+        boolean[] open = {false};
+        watch(
+                seen::add,
+                task -> {
+                    if (!open[0]) {
+                        throw new RejectedExecutionException("full");
+                    }
+                    waiting.add(task);
+                });
+        open[0] = true;
+        publish(1);
+        runAll();
+        assertThat(seen).containsExactly(1);
+    }
+
+    private Subscription watch(Consumer<Integer> watcher, Executor executor) {
+        return watchers.add(() -> latest, watcher, executor);
+    }
+
+    private void runAll() {
+        while (!waiting.isEmpty()) {
+            waiting.remove().run();
+        }
+    }
+
+    private void publish(int snapshot) {
+        latest = snapshot;
+        watchers.changed();
+    }
+}

@@ -1,0 +1,65 @@
+package io.gossipdiscovery.internal.swim.failuredetector;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.config.ProbeConfig;
+import io.gossipdiscovery.internal.swim.TestContext;
+import io.gossipdiscovery.internal.swim.runtime.SwimListener;
+
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+class LocalHealthTest {
+    private final List<Integer> scores = new ArrayList<>();
+
+    @Test
+    @DisplayName("Lifeguard IV-A: the counter stays between zero and its maximum")
+    void theScoreSaturates() {
+        LocalHealth health = withMaximum(3);
+        health.improve();
+        health.worsen();
+        health.worsen();
+        health.worsen();
+        assertThat(health.score()).isEqualTo(2);
+        assertThat(scores).as("only changes are reported").containsExactly(1, 2);
+    }
+
+    @Test
+    @DisplayName("Lifeguard IV-A: timeouts are stretched by the score plus one")
+    void timeoutsAreStretched() {
+        LocalHealth health = withMaximum(8);
+        assertThat(health.stretch(100)).isEqualTo(100);
+        health.worsen();
+        health.worsen();
+        assertThat(health.stretch(100)).isEqualTo(300);
+    }
+
+    @Test
+    void aMaximumOfOneTurnsLocalHealthOff() {
+        LocalHealth health = withMaximum(1);
+        health.worsen();
+        assertThat(health.stretch(100)).isEqualTo(100);
+    }
+
+    private LocalHealth withMaximum(int maximum) {
+        ProbeConfig probe =
+                GossipConfig.lan()
+                        .probe()
+                        .withInterval(Duration.ofSeconds(1))
+                        .withTimeout(Duration.ofMillis(200))
+                        .withHealthCeiling(maximum);
+        SwimListener listener =
+                new SwimListener() {
+                    @Override
+                    public void localHealthChanged(int score) {
+                        scores.add(score);
+                    }
+                };
+        return new LocalHealth(TestContext.of(GossipConfig.lan().probe(probe), listener));
+    }
+}

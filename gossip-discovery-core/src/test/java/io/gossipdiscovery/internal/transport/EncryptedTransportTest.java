@@ -1,0 +1,57 @@
+package io.gossipdiscovery.internal.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import io.gossipdiscovery.NodeReader;
+import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.encryption.EncryptionKey;
+import io.gossipdiscovery.internal.encryption.KeyRing;
+import io.gossipdiscovery.internal.encryption.KeyWarnings;
+import io.gossipdiscovery.internal.encryption.PacketCipher;
+import io.gossipdiscovery.internal.metrics.Counters;
+import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.model.Address;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+class EncryptedTransportTest {
+    private final EventLoopThread eventLoop = EventLoopThread.open(new Counters());
+    private final List<Runnable> warnings = new CopyOnWriteArrayList<>();
+
+    @AfterEach
+    void close() {
+        eventLoop.close();
+    }
+
+    @Test
+    void aNodeWithoutTheKeyCausesAWarningButAReaderDoesNot() throws IOException {
+        RecordingEnd end = new RecordingEnd(eventLoop, "127.0.0.1", 0, TcpLimits.DEFAULT);
+        InetAddress ip = end.address.inet();
+        KeyRing keys = KeyRing.parse(List.of(EncryptionKey.generate()), "default");
+        Transport encrypted =
+                new EncryptedTransport(
+                        SocketTransport.bind(eventLoop, ip, 0, TcpLimits.DEFAULT),
+                        new PacketCipher("default", keys, new SecureRandom()),
+                        new KeyWarnings(LoggerFactory.getLogger(getClass()), warnings::add));
+        eventLoop.loop().submit(() -> encrypted.open(end)).syncUninterruptibly();
+        Address address = Address.of(ip, encrypted.port());
+
+        assertThatExceptionOfType(NodeReader.WrongKeyException.class)
+                .isThrownBy(() -> new NodeReader(GossipConfig.lan()).members(address));
+        assertThat(end.rejections).contains(Rejection.NOT_ENCRYPTED);
+        assertThat(warnings).isEmpty();
+
+        end.send(TransportKind.TCP, address, new byte[] {'G', 'D', 0});
+        Await.until("the node is logged", () -> warnings.size() == 1);
+    }
+}

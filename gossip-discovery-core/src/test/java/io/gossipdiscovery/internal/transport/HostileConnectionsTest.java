@@ -1,0 +1,161 @@
+package io.gossipdiscovery.internal.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossipdiscovery.internal.metrics.Counters;
+import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.swim.message.WireFormat;
+import io.gossipdiscovery.model.Address;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Strangers hold what they can get. Members must get through anyway. */
+class HostileConnectionsTest {
+    /** No timeout makes room during a test. */
+    private static final TcpLimits PATIENT =
+            TcpLimits.DEFAULT.withFrameTimeout(Duration.ofHours(1));
+
+    private static final byte[] LARGE =
+            Frame.PACKET.wrap(ByteBuffer.allocate(WireFormat.MAX_TCP_BYTES)).array();
+
+    private final List<AutoCloseable> opened = new ArrayList<>();
+
+    @AfterEach
+    void close() throws Exception {
+        for (AutoCloseable resource : opened) {
+            resource.close();
+        }
+    }
+
+    @Test
+    void aLargePacketArrivesWhileStrangersHoldAllBytes() throws IOException {
+        RecordingEnd node = end(PATIENT);
+        for (int i = 0; i < 100; i++) {
+            connect(node, "127.0.1." + (1 + i)).getOutputStream().write(LARGE, 0, 60_000);
+        }
+        Await.until("the limit is reached", () -> node.rejections.contains(Rejection.CAPACITY));
+
+        connect(node, "127.0.0.2").getOutputStream().write(LARGE);
+
+        Await.until("it arrives", () -> node.arrivals.size() == 1);
+    }
+
+    @Test
+    void slowSendersDoNotDisplaceANewerConnection() throws IOException {
+        RecordingEnd node =
+                end(new TcpLimits(Duration.ofHours(1), Duration.ofHours(1), 3, 3, 3, 3));
+        List<Socket> strangers = List.of(connect(node, "127.0.0.3"), connect(node, "127.0.0.3"));
+        Socket member = connect(node, "127.0.0.2");
+        member.getOutputStream().write(LARGE, 0, 10);
+        awaitReading(node);
+        for (Socket stranger : strangers) {
+            stranger.getOutputStream().write('G');
+        }
+        awaitReading(node);
+        connect(node, "127.0.0.3");
+        Await.until("one is closed", () -> node.rejections.contains(Rejection.CAPACITY));
+
+        member.getOutputStream().write(LARGE, 10, LARGE.length - 10);
+
+        Await.until("it arrives", () -> node.arrivals.stream().anyMatch(this::isTcp));
+    }
+
+    @Test
+    void aSlowSenderDoesNotExtendItsTime() throws IOException {
+        RecordingEnd node = end(TcpLimits.DEFAULT.withFrameTimeout(Duration.ofMillis(300)));
+        Socket stranger = connect(node, "127.0.0.3");
+        stranger.getOutputStream().write(LARGE, 0, 10);
+        Await.until("it is closed", () -> !canWrite(stranger));
+        assertThat(node.rejections).containsExactly(Rejection.TRUNCATED);
+    }
+
+    /** A stranger gets an answer if he has recorded a query. */
+    @Test
+    void unreadAnswersKeepNobodyOut() throws IOException {
+        RecordingEnd node =
+                end(new TcpLimits(Duration.ofHours(1), Duration.ofHours(1), 2, 2, 2, 2));
+        node.viewPackets = 60; // more than the socket buffers hold
+        byte[] query = Frame.QUERY.wrap(ByteBuffer.allocate(WireFormat.MAX_TCP_BYTES)).array();
+        Socket first = connect(node, "127.0.0.3");
+        first.getOutputStream().write(query);
+        Await.until("the first is answered", () -> node.count("tcp.received") == 1);
+        connect(node, "127.0.0.3").getOutputStream().write(query);
+        Await.until("the second is answered", () -> node.count("tcp.received") == 2);
+
+        connect(node, "127.0.0.2").getOutputStream().write(LARGE);
+
+        Await.until("it arrives", () -> node.arrivals.size() == 1);
+        assertThat(first.getInputStream().readAllBytes().length)
+                .as("the older answer is dropped")
+                .isLessThan(60 * LARGE.length);
+    }
+
+    @Test
+    void oneListenerDoesNotTakeAllOutboundConnections() throws IOException {
+        RecordingEnd node = end(PATIENT);
+        RecordingEnd member = end(PATIENT);
+        ServerSocket deaf = new ServerSocket(0, 1, node.address.inet());
+        opened.add(deaf);
+        Address listener = node.address.withPort(deaf.getLocalPort());
+
+        node.eventLoop.execute(
+                () -> {
+                    for (int i = 0; i < PATIENT.outbound(); i++) {
+                        node.transport.sendTcp(listener, ByteBuffer.allocate(1));
+                    }
+                    node.transport.sendTcp(member.address, ByteBuffer.allocate(1));
+                    node.transport.flush();
+                });
+
+        Await.until("it arrives", () -> member.arrivals.size() == 1);
+    }
+
+    private boolean isTcp(RecordingEnd.Arrival arrival) {
+        return arrival.kind() == TransportKind.TCP;
+    }
+
+    /** Waits until the node has accepted and read what was sent before. */
+    private static void awaitReading(RecordingEnd node) {
+        for (int i = 0; i < 3; i++) {
+            int before = node.arrivals.size();
+            node.send(TransportKind.UDP, node.address, new byte[1]);
+            Await.until("a later packet arrives", () -> node.arrivals.size() > before);
+        }
+    }
+
+    private static boolean canWrite(Socket socket) {
+        try {
+            socket.getOutputStream().write(0);
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private RecordingEnd end(TcpLimits limits) throws IOException {
+        EventLoopThread eventLoop = EventLoopThread.open(new Counters());
+        opened.add(eventLoop);
+        return new RecordingEnd(eventLoop, "127.0.0.1", 0, limits);
+    }
+
+    private Socket connect(RecordingEnd node, String from) throws IOException {
+        Socket socket = new Socket();
+        opened.add(socket);
+        socket.setTcpNoDelay(true);
+        socket.setSoTimeout(20_000);
+        socket.bind(new InetSocketAddress(from, 0));
+        socket.connect(new InetSocketAddress(node.address.inet(), node.address.port()));
+        return socket;
+    }
+}

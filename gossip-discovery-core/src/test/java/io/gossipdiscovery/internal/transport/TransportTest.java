@@ -1,0 +1,367 @@
+package io.gossipdiscovery.internal.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.gossipdiscovery.internal.metrics.Counters;
+import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.swim.message.WireFormat;
+import io.gossipdiscovery.model.Address;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channel;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** Tests UDP and TCP over real sockets. */
+class TransportTest {
+    private final List<EventLoopThread> eventLoops = new ArrayList<>();
+    private final List<Socket> guests = new ArrayList<>();
+
+    @AfterEach
+    void close() throws IOException {
+        for (Socket guest : guests) {
+            guest.close();
+        }
+        eventLoops.forEach(EventLoopThread::close);
+    }
+
+    @Test
+    void aUdpPacketArrivesWithItsSender() throws IOException {
+        RecordingEnd one = end("127.0.0.1");
+        RecordingEnd two = end("127.0.0.2");
+        byte[] packet = random(1400);
+        one.send(TransportKind.UDP, two.address, packet);
+        Await.until("it arrives", () -> !two.arrivals.isEmpty());
+        assertThat(two.arrivals)
+                .containsExactly(
+                        new RecordingEnd.Arrival(
+                                TransportKind.UDP, one.address, ByteBuffer.wrap(packet)));
+        Await.until("it counts as sent", () -> one.count("udp.bytes.sent") == 1400);
+        assertThat(two.count("udp.bytes.received")).isEqualTo(1400);
+    }
+
+    @Test
+    void aTcpPacketOfMaximumSizeArrivesWithItsSender() throws IOException {
+        RecordingEnd one = end("127.0.0.2");
+        RecordingEnd two = end("127.0.0.1");
+        byte[] packet = random(WireFormat.MAX_TCP_BYTES);
+        one.send(TransportKind.TCP, two.address, packet);
+        Await.until("it arrives", () -> !two.arrivals.isEmpty());
+        RecordingEnd.Arrival arrival = two.arrivals.get(0);
+        assertThat(arrival.packet()).isEqualTo(ByteBuffer.wrap(packet));
+        assertThat(arrival.from().host()).isEqualTo("127.0.0.2");
+        Await.until("it counts as sent", () -> one.count("tcp.sent") == 1);
+        assertThat(two.count("tcp.bytes.received")).isEqualTo(8 + packet.length);
+        assertThat(two.rejections).isEmpty();
+    }
+
+    @Test
+    void packetsThatAreTooLargeAreNotSent() throws IOException {
+        RecordingEnd one = end("127.0.0.1");
+        one.send(TransportKind.UDP, one.address, new byte[UdpSocket.MAX_BYTES + 1]);
+        one.send(TransportKind.TCP, one.address, new byte[Frame.MAX_BYTES + 1]);
+        Await.until("dropped", () -> one.count("udp.dropped") == 1);
+        Await.until("dropped", () -> one.count("tcp.dropped") == 1);
+    }
+
+    @Test
+    void aRefusedConnectionMakesRoomForAnother() throws IOException {
+        RecordingEnd one = end("127.0.0.1", new Limit().outbound(1));
+        RecordingEnd gone = end("127.0.0.2");
+        gone.eventLoop.close();
+        one.send(TransportKind.TCP, gone.address, new byte[10]);
+        Await.until("the first fails", () -> one.count("tcp.failed") == 1);
+        one.send(TransportKind.TCP, gone.address, new byte[10]);
+        Await.until("the second fails", () -> one.count("tcp.failed") == 2);
+        assertThat(one.count("tcp.dropped")).isZero();
+    }
+
+    @Test
+    void thereIsALimitForOutboundConnections() throws IOException {
+        RecordingEnd one = end("127.0.0.1", new Limit().outbound(2));
+        RecordingEnd two = end("127.0.0.2");
+        one.eventLoop
+                .loop()
+                .execute(
+                        () -> {
+                            for (int i = 0; i < 5; i++) {
+                                one.transport.sendTcp(two.address, ByteBuffer.wrap(new byte[] {1}));
+                            }
+                            one.transport.flush();
+                        });
+        Await.until("two arrive", () -> two.arrivals.size() == 2);
+        Await.until("two are sent", () -> one.count("tcp.sent") == 2);
+        assertThat(one.count("tcp.dropped")).isEqualTo(3);
+    }
+
+    @Test
+    void atALimitTheOldestConnectionIsClosed() throws IOException {
+        RecordingEnd one =
+                end(
+                        "127.0.0.1",
+                        new Limit()
+                                .inbound(3)
+                                .inboundPerHost(2)
+                                .frameTimeout(Duration.ofMinutes(1)));
+        Socket first = guest(one, "127.0.0.2");
+        Socket second = guest(one, "127.0.0.2");
+        RecordingEnd other = end("127.0.0.5");
+        other.send(TransportKind.TCP, one.address, new byte[] {7});
+        Await.until("both earlier connections are accepted", () -> one.arrivals.size() == 1);
+        one.awaitNextIteration();
+        first.getOutputStream().write('G');
+        other.send(TransportKind.TCP, one.address, new byte[] {7});
+        Await.until("a later packet arrives", () -> one.arrivals.size() == 2);
+        one.awaitNextIteration();
+        guest(one, "127.0.0.2");
+        assertThat(isClosed(first)).as("the oldest of its host").isTrue();
+        guest(one, "127.0.0.3");
+        guest(one, "127.0.0.4");
+        assertThat(isClosed(second)).as("the oldest of all").isTrue();
+        one.awaitNextIteration();
+        assertThat(one.rejections).containsExactly(Rejection.CAPACITY, Rejection.CAPACITY);
+    }
+
+    @Test
+    void silentConnectionsDoNotKeepOthersOut() throws IOException {
+        RecordingEnd one = end("127.0.0.1");
+        RecordingEnd two = end("127.0.0.2");
+        for (int i = 0; i < 300; i++) {
+            guest(one, "127.0.0." + (2 + i % 5));
+        }
+        for (int i = 0; i < 50; i++) {
+            two.send(TransportKind.TCP, one.address, new byte[] {7});
+        }
+        Await.until("all arrive", () -> one.arrivals.size() == 50, one.arrivals::size);
+    }
+
+    @Test
+    void aClientThatDoesNotReadItsAnswerIsDisconnected() throws IOException {
+        Limit limit = new Limit().inboundPerHost(1).frameTimeout(Duration.ofSeconds(1));
+        RecordingEnd one = end("127.0.0.1", limit);
+        one.viewPackets = 100; // more than the socket buffers hold
+        int length = WireFormat.MAX_TCP_BYTES;
+        ByteBuffer request = Frame.QUERY.wrap(ByteBuffer.allocate(length));
+        Socket guest = guest(one, "127.0.0.2");
+        guest.getOutputStream().write(request.array());
+        Await.until("the request arrives", () -> one.count("tcp.received") == 1);
+        Await.until("it is closed", () -> !canWrite(guest));
+    }
+
+    private static boolean canWrite(Socket guest) {
+        try {
+            guest.getOutputStream().write(0);
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    @Test
+    void anAnswerLargerThanTheSocketBuffersArrivesWhole() throws IOException {
+        RecordingEnd one = end("127.0.0.1", new Limit().frameTimeout(Duration.ofMinutes(1)));
+        one.viewPackets = 100;
+        ByteBuffer packet = ByteBuffer.wrap(random(WireFormat.MAX_TCP_BYTES));
+        Socket guest = guest(one, "127.0.0.2");
+        guest.getOutputStream().write(Frame.QUERY.wrap(packet).array());
+        byte[] part = Frame.PACKET.wrap(packet).array();
+        for (int i = 0; i < 100; i++) {
+            assertThat(guest.getInputStream().readNBytes(part.length)).isEqualTo(part);
+        }
+        assertThat(isClosed(guest)).isTrue();
+    }
+
+    @Test
+    void anErrorLosesOnlyOnePacket() throws IOException {
+        RecordingEnd one = end("127.0.0.1");
+        for (TransportKind kind : TransportKind.values()) {
+            one.arrivals.clear();
+            one.failsOnce.set(true);
+            one.send(kind, one.address, new byte[] {1});
+            one.send(kind, one.address, new byte[] {2});
+            Await.until("the other packet arrives", () -> one.arrivals.size() == 1);
+        }
+        assertThat(one.count("failures")).isEqualTo(2);
+        assertThat(one.eventLoop.firstFailure().getNow(null)).isInstanceOf(OutOfMemoryError.class);
+    }
+
+    @Test
+    void finishedConnectionsLeaveNoSocketOpen() throws IOException {
+        List<Channel> sockets = new CopyOnWriteArrayList<>();
+        OpenSockets recording =
+                new OpenSockets() {
+                    @Override
+                    <S extends Closeable> S add(S socket) {
+                        if (socket instanceof Channel channel) {
+                            sockets.add(channel);
+                        }
+                        return super.add(socket);
+                    }
+                };
+        eventLoops.add(new EventLoopThread(recording, new Counters()));
+        RecordingEnd one = new RecordingEnd(eventLoops.get(0), "127.0.0.1", 0, TcpLimits.DEFAULT);
+        one.send(TransportKind.TCP, one.address, new byte[] {1});
+        one.send(TransportKind.TCP, Address.of("127.0.0.9", one.address.port()), new byte[] {1});
+        one.openLifeline(one.address, new byte[] {1});
+        guest(one, "127.0.0.2").close();
+        Await.until(
+                "all were used",
+                () ->
+                        one.arrivals.size() == 2
+                                && one.refused.size() == 1
+                                && one.rejections.size() == 1);
+        one.closeLifeline(one.address);
+        Await.until(
+                "only the ports are open",
+                () -> sockets.stream().filter(Channel::isOpen).count() == 2);
+    }
+
+    @Test
+    void bytesAfterThePacketAreIgnored() throws IOException {
+        RecordingEnd one = end("127.0.0.1");
+        byte[] frame = {'G', 'D', 'S', '1', 0, 0, 0, 2, 10, 11};
+        Socket guest = guest(one, "127.0.0.2");
+        guest.getOutputStream().write(ByteBuffer.allocate(20).put(frame).put(frame).array());
+        Await.until("it arrives", () -> one.arrivals.size() == 1);
+        Await.until("it is closed", () -> isClosed(guest));
+        assertThat(one.arrivals.get(0).packet()).isEqualTo(ByteBuffer.wrap(new byte[] {10, 11}));
+        assertThat(one.arrivals).hasSize(1);
+    }
+
+    @Test
+    void aPacketMayArriveInSmallPieces() throws IOException {
+        RecordingEnd one = end("127.0.0.1");
+        byte[] frame = {'G', 'D', 'S', '1', 0, 0, 0, 2, 10, 11};
+        Socket guest = guest(one, "127.0.0.2");
+        guest.setTcpNoDelay(true);
+        for (byte piece : frame) {
+            guest.getOutputStream().write(piece);
+        }
+        Await.until("it arrives", () -> one.arrivals.size() == 1);
+        assertThat(one.rejections).isEmpty();
+    }
+
+    @Test
+    void noPortStaysOpenIfUdpOrTcpIsTaken() throws IOException {
+        InetAddress ip = InetAddress.getByName("127.0.0.1");
+        EventLoopThread eventLoop = opened();
+        try (DatagramSocket taken = new DatagramSocket(new InetSocketAddress(ip, 0))) {
+            int port = taken.getLocalPort();
+            assertThatThrownBy(() -> SocketTransport.bind(eventLoop, ip, port, TcpLimits.DEFAULT))
+                    .isInstanceOf(IOException.class);
+            Await.until("TCP is free again", () -> isFree(ip, port));
+        }
+    }
+
+    @Test
+    void closeReleasesPortAndThread() throws IOException {
+        RecordingEnd one = end("127.0.0.1");
+        one.eventLoop.rename("gossip-to-be-closed");
+        one.eventLoop.close();
+        InetAddress ip = one.address.inet();
+        new ServerSocket(one.address.port(), 1, ip).close();
+        new DatagramSocket(one.address.port(), ip).close();
+        Await.until(
+                "the thread has ended",
+                () ->
+                        Thread.getAllStackTraces().keySet().stream()
+                                .noneMatch(t -> t.getName().equals("gossip-to-be-closed")));
+    }
+
+    private RecordingEnd end(String host) throws IOException {
+        return end(host, new Limit());
+    }
+
+    private RecordingEnd end(String host, Limit limit) throws IOException {
+        return new RecordingEnd(opened(), host, 0, limit.limits);
+    }
+
+    private EventLoopThread opened() {
+        EventLoopThread eventLoop = EventLoopThread.open(new Counters());
+        eventLoops.add(eventLoop);
+        return eventLoop;
+    }
+
+    private Socket guest(RecordingEnd end, String from) throws IOException {
+        Socket guest = new Socket();
+        guests.add(guest);
+        guest.bind(new InetSocketAddress(InetAddress.getByName(from), 0));
+        guest.connect(new InetSocketAddress(end.address.inet(), end.address.port()));
+        guest.setSoTimeout(20_000);
+        return guest;
+    }
+
+    private static boolean isFree(InetAddress ip, int port) {
+        try (ServerSocket socket = new ServerSocket(port, 1, ip)) {
+            return socket.isBound();
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private static boolean isClosed(Socket guest) {
+        try {
+            return guest.getInputStream().read() < 0;
+        } catch (SocketTimeoutException e) {
+            return false;
+        } catch (IOException e) {
+            return true; // a reset, as some of our bytes were never read
+        }
+    }
+
+    private static byte[] random(int length) {
+        byte[] bytes = new byte[length];
+        new Random(length).nextBytes(bytes);
+        return bytes;
+    }
+
+    private static final class Limit {
+        private TcpLimits limits = TcpLimits.DEFAULT;
+
+        Limit inbound(int n) {
+            limits = with(n, limits.inboundPerHost(), limits.outbound());
+            return this;
+        }
+
+        Limit inboundPerHost(int n) {
+            limits = with(limits.inbound(), n, limits.outbound());
+            return this;
+        }
+
+        Limit frameTimeout(Duration timeout) {
+            limits = limits.withFrameTimeout(timeout);
+            return this;
+        }
+
+        Limit outbound(int n) {
+            limits = with(limits.inbound(), limits.inboundPerHost(), n);
+            return this;
+        }
+
+        private TcpLimits with(int inbound, int perHost, int outbound) {
+            return new TcpLimits(
+                    limits.frameTimeout(),
+                    limits.connectTimeout(),
+                    inbound,
+                    perHost,
+                    outbound,
+                    limits.lifelines());
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package io.gossipdiscovery.routing;
+
+import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Keeps the choice of instances in this package. */
+class OnePlaceDecidesTest {
+    private static final List<String> PRODUCT =
+            List.of("gossip-discovery-core", "gossip-discovery-spring-boot-starter", "extensions");
+
+    /** Reading one of these facts is the first step to a rule about who gets calls. */
+    private static final Pattern FACTS =
+            Pattern.compile(
+                    "(\\.|::)(isUp|isDraining|isFlapping|isUnresponsive|isLost|ejectedFor)\\b"
+                            + "|atalog(\\(\\))?\\s*\\.(all|lost)\\(");
+
+    @Test
+    void otherClassesReadTheFactsOnlyToRecordOrShowThem() throws IOException {
+        Set<String> readers = new TreeSet<>();
+        for (String module : PRODUCT) {
+            try (Stream<Path> files = Files.walk(Path.of("..", module))) {
+                for (Path file : files.filter(OnePlaceDecidesTest::isOutsideRouting).toList()) {
+                    if (FACTS.matcher(Files.readString(file)).find()) {
+                        readers.add(file.getFileName().toString().replace(".java", ""));
+                    }
+                }
+            }
+        }
+
+        assertThat(readers)
+                .as("If a class needs to know who gets calls, let it ask a Router")
+                .containsExactlyInAnyOrder(
+                        "CallOutcomes", // finds the entry of a failed call
+                        "CallStatus",
+                        "ClusterDescriber",
+                        "Drain", // looks for a replacement that is starting
+                        "EndedInstances", // records whether an instance was ever UP
+                        "GossipMeters",
+                        "MemberCatalog",
+                        "MemberHistory",
+                        "MemberState",
+                        "MemoryCluster", // compares what the nodes list
+                        "MonitoredInstance", // shows the status to Admin and Prometheus
+                        "ServicesCommand",
+                        "View");
+    }
+
+    @Test
+    void routingHasNoClockNoThreadAndNoLibrary() {
+        noClasses()
+                .should()
+                .callMethodWhere(target(nameMatching("nanoTime|currentTimeMillis|now|random")))
+                .orShould()
+                .dependOnClassesThat()
+                .haveNameMatching(".*(Thread|Executor|Random|Clock).*|java\\.(net|io|nio)\\..*")
+                .orShould()
+                .dependOnClassesThat()
+                .resideOutsideOfPackages("java..", "io.gossipdiscovery..", "org.jspecify..")
+                .check(
+                        new ClassFileImporter()
+                                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+                                .importPackagesOf(Router.class));
+    }
+
+    private static boolean isOutsideRouting(Path file) {
+        String name = file.toString().replace('\\', '/');
+        return name.contains("src/main/java")
+                && name.endsWith(".java")
+                && !name.contains("/routing/");
+    }
+}

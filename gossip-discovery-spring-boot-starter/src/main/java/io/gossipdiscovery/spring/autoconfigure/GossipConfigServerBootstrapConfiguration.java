@@ -1,0 +1,46 @@
+package io.gossipdiscovery.spring.autoconfigure;
+
+import io.gossipdiscovery.spring.internal.configserver.ConfigServerLookUp;
+import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.config.client.ConfigServerInstanceProvider.Function;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Primary;
+import org.springframework.core.env.Environment;
+
+import java.util.List;
+
+/** Lets Spring Cloud's bootstrap context find the Config Server by gossip. */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnClass(name = "org.springframework.cloud.config.client.ConfigServerInstanceProvider")
+@ConditionalOnProperty(name = "spring.cloud.config.discovery.enabled", havingValue = "true")
+@ConditionalOnGossipDiscoveryEnabled
+final class GossipConfigServerBootstrapConfiguration {
+
+    /** Another registry offers its look-up as a function or as a discovery client. */
+    @Bean
+    @Primary
+    ConfigServerLookUp gossipConfigServerLookUp(
+            Environment environment,
+            ObjectProvider<Function> functions,
+            ObjectProvider<DiscoveryClient> client) {
+        return new ConfigServerLookUp(
+                () -> GossipDiscoveryProperties.current(environment),
+                service ->
+                        functions.stream()
+                                .filter(function -> !(function instanceof ConfigServerLookUp))
+                                .findFirst()
+                                .map(function -> function.apply(service))
+                                .or(
+                                        () ->
+                                                client.stream()
+                                                        .findFirst()
+                                                        .map(it -> it.getInstances(service)))
+                                .orElse(List.of()));
+    }
+}

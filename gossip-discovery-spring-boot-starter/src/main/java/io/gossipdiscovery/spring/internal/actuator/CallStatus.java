@@ -1,0 +1,62 @@
+package io.gossipdiscovery.spring.internal.actuator;
+
+import io.gossipdiscovery.model.FailureEvidence;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.MemberStatus;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * State of an instance in the actuator: its own status, or a problem that this node detected. It
+ * does not say whether the instance gets calls. Routing does.
+ */
+public enum CallStatus {
+    UP,
+    STARTING,
+    DRAINING,
+    OUT_OF_SERVICE,
+    UNKNOWN,
+    /** This application could not connect to the instance a short time ago. */
+    EJECTED,
+    /** The instance's node failed and came back repeatedly. */
+    FLAPPING,
+    /** The instance's node does not reply to probes. */
+    SUSPECT,
+    /** The instance's node accepts TCP connections but does not reply to probes. */
+    FROZEN,
+    DOWN,
+    DEAD;
+
+    /** Returns the most severe state that applies to the instance. */
+    static CallStatus of(
+            Member member,
+            Instance instance,
+            @Nullable FailureEvidence evidence,
+            boolean isEjected) {
+        if (member.status() == MemberStatus.DEAD) {
+            return DEAD;
+        }
+        if (instance.status() == InstanceStatus.DOWN) {
+            return DOWN;
+        }
+        if (member.isUnresponsive()) {
+            return evidence == FailureEvidence.FROZEN ? FROZEN : SUSPECT;
+        }
+        if (member.isFlapping()) {
+            return FLAPPING;
+        }
+        return isEjected ? EJECTED : valueOf(instance.status().name());
+    }
+
+    /** Returns false if this state says that the instance's node does not reply. */
+    boolean isReplying() {
+        return this != DEAD && this != FROZEN && this != SUSPECT;
+    }
+
+    /** Returns whether this state describes the whole node rather than one instance. */
+    boolean isOfNode() {
+        return this == DEAD || this == FROZEN || this == SUSPECT || this == FLAPPING;
+    }
+}

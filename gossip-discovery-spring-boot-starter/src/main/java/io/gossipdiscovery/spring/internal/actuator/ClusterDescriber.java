@@ -1,0 +1,376 @@
+package io.gossipdiscovery.spring.internal.actuator;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.diagnostics.EndedInstance;
+import io.gossipdiscovery.diagnostics.EndedInstance.Cause;
+import io.gossipdiscovery.diagnostics.Explanation;
+import io.gossipdiscovery.diagnostics.Explanation.Agreement;
+import io.gossipdiscovery.diagnostics.Explanation.Status;
+import io.gossipdiscovery.diagnostics.HistoryEntry;
+import io.gossipdiscovery.internal.common.SimilarNames;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.model.NodeMetadata;
+import io.gossipdiscovery.routing.CallHistory;
+import io.gossipdiscovery.routing.CallHistory.Failures;
+import io.gossipdiscovery.routing.Route;
+import io.gossipdiscovery.routing.Route.Reason;
+import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.EjectionDescriptor;
+import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.EventDescriptor;
+import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.InstanceDescriptor;
+import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.MemberDescriptor;
+import io.gossipdiscovery.spring.internal.actuator.ExplanationDescriptor.CallDescriptor;
+import io.gossipdiscovery.spring.internal.actuator.ServiceDescriptor.EndDescriptor;
+import io.gossipdiscovery.spring.internal.actuator.ServiceDescriptor.ServiceState;
+import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
+import io.gossipdiscovery.spring.internal.monitoring.CalledServices;
+import io.gossipdiscovery.spring.internal.monitoring.CalledServices.Found;
+import io.gossipdiscovery.spring.internal.monitoring.CalledServices.Tries;
+import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Describes the members, instances and events that a node knows at one moment. */
+final class ClusterDescriber {
+    /**
+     * Maximum number of ended instances in the description of a service. Older ones are left out.
+     */
+    private static final int MAX_ENDED = 10;
+
+    private final GossipDiscovery running;
+    private final @Nullable GossipServiceRegistry registry;
+    private final CallHistory history;
+    private final List<Member> members;
+    private final long nowNanos = System.nanoTime();
+    private final Instant now = Instant.ofEpochMilli(System.currentTimeMillis());
+
+    /** Routing's answer for each instance in the catalog. */
+    private final Map<Key, Answer> answers = new HashMap<>();
+
+    /** The instances that ended in the last hour, by service, latest first. */
+    private final Map<String, List<EndedInstance>> ended =
+            new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+
+    private final Map<String, Tries> tries = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+
+    ClusterDescriber(
+            GossipDiscovery running,
+            @Nullable GossipServiceRegistry registry,
+            ApplicationRouting routing,
+            CalledServices called) {
+        this.running = running;
+        this.registry = registry;
+        this.history = routing.history();
+        members = running.members();
+        // A node records an end before it changes its members, so this order misses no service.
+        for (EndedInstance it : running.diagnostics().endedInstances()) {
+            ended.computeIfAbsent(it.instance().service(), name -> new ArrayList<>()).add(0, it);
+        }
+        called.list(now).forEach(it -> tries.put(it.service(), it));
+        Catalog catalog = running.catalog();
+        for (String service : catalog.services()) {
+            Route route = routing.router().route(catalog, service, nowNanos);
+            route.entries().forEach(entry -> add(entry, null));
+            route.leftOut().forEach(this::add);
+        }
+    }
+
+    private void add(CatalogEntry entry, @Nullable Reason reason) {
+        Failures failures = history.failures(entry, nowNanos).orElse(null);
+        boolean isEjected = failures != null && !failures.ejectedFor().isZero();
+        answers.put(
+                new Key(entry.node(), entry.instance().key()),
+                new Answer(reason, isEjected ? failures : null));
+    }
+
+    /** Returns a hash of what changes with calls and with time, such as reasons and ejections. */
+    int version() {
+        int hash = ended.values().stream().mapToInt(List::size).sum();
+        for (Tries it : tries.values()) {
+            List<EndedInstance> ends = ended.getOrDefault(it.service(), List.of());
+            boolean isAfterEnd = ends.isEmpty() || it.last().isAfter(ends.get(0).at());
+            hash += Objects.hash(it.service(), it.found(), it.first(), isAfterEnd);
+        }
+        for (Map.Entry<Key, Answer> it : answers.entrySet()) {
+            Failures ejection = it.getValue().ejection;
+            int state =
+                    Objects.hash(it.getValue().reason, ejection == null ? 0 : ejection.ejections());
+            hash += it.getKey().hashCode() * state;
+        }
+        return hash;
+    }
+
+    /** Describes the failed calls to the first of a member's instances that has any. */
+    @Nullable CallDescriptor calls(Member member) {
+        return member.instances().stream()
+                .map(it -> new CatalogEntry(member.id(), member.status(), member.isFlapping(), it))
+                .flatMap(entry -> history.failures(entry, nowNanos).stream())
+                .map(
+                        it ->
+                                new CallDescriptor(
+                                        it.total(), instant(it.lastNanos()), it.last().name()))
+                .findFirst()
+                .orElse(null);
+    }
+
+    List<MemberDescriptor> members() {
+        return members.stream().map(this::describe).toList();
+    }
+
+    /** Returns the instances by service. Their order is the same on all nodes. */
+    Map<String, List<InstanceDescriptor>> services() {
+        Map<String, List<InstanceDescriptor>> services =
+                new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        members.stream()
+                .filter(member -> member.status() != MemberStatus.LEFT)
+                .sorted(Comparator.comparing(Member::id))
+                .forEach(
+                        member -> {
+                            Status status =
+                                    running.diagnostics().explain(member.id().address()).status();
+                            for (Instance instance : member.instances()) {
+                                services.computeIfAbsent(
+                                                instance.service(), name -> new ArrayList<>())
+                                        .add(describe(member, instance, status));
+                            }
+                        });
+        Set<NodeId> ids = members.stream().map(Member::id).collect(Collectors.toSet());
+        ended.forEach(
+                (service, all) -> {
+                    List<InstanceDescriptor> instances =
+                            services.computeIfAbsent(service, name -> new ArrayList<>());
+                    all.stream()
+                            .filter(it -> it.cause() == Cause.DIED || it.cause() == Cause.REPLACED)
+                            .filter(it -> !ids.contains(it.node()))
+                            .filter(it -> !wasRestarted(it, instances, all))
+                            .map(ClusterDescriber::describe)
+                            .toList()
+                            .forEach(instances::add);
+                });
+        tries.keySet().forEach(service -> services.putIfAbsent(service, List.of()));
+        return services;
+    }
+
+    /** Returns whether a later instance of the same service got its address or that of its node. */
+    private static boolean wasRestarted(
+            EndedInstance dead, List<InstanceDescriptor> present, List<EndedInstance> latestFirst) {
+        return Stream.concat(
+                        present.stream(),
+                        latestFirst.stream()
+                                .takeWhile(later -> !later.equals(dead))
+                                .filter(later -> !later.node().equals(dead.node()))
+                                .map(ClusterDescriber::describe))
+                .anyMatch(
+                        it ->
+                                it.node().equals(dead.node().address().toString())
+                                        || it.host().equals(dead.instance().host())
+                                                && it.port() == dead.instance().port());
+    }
+
+    /** Describes those of the {@link #services} that are missing in the cluster. */
+    List<ServiceDescriptor> absent(Map<String, List<InstanceDescriptor>> services) {
+        return services.keySet().stream()
+                .map(name -> describe(name, services))
+                .filter(it -> it.state() != ServiceState.CALLABLE)
+                .filter(it -> it.state() != ServiceState.NO_REPLY)
+                .filter(it -> it.state() != ServiceState.NOT_CALLABLE)
+                .toList();
+    }
+
+    /** Describes the service with this name, in any case. */
+    Optional<ServiceDescriptor> service(String name) {
+        Map<String, List<InstanceDescriptor>> services = services();
+        return services.keySet().stream()
+                .filter(name::equalsIgnoreCase)
+                .findFirst()
+                .map(known -> describe(known, services));
+    }
+
+    private ServiceDescriptor describe(
+            String name, Map<String, List<InstanceDescriptor>> services) {
+        List<InstanceDescriptor> instances = services.getOrDefault(name, List.of());
+        List<EndedInstance> ends = ended.getOrDefault(name, List.of());
+        Instant lastEnd = ends.isEmpty() ? null : ends.get(0).at();
+        Tries tried = tries.get(name);
+        ServiceState state = state(instances, lastEnd, tried);
+        List<String> similar = List.of();
+        if (state == ServiceState.UNKNOWN) {
+            List<String> known = new ArrayList<>(services.keySet());
+            known.removeIf(it -> services.getOrDefault(it, List.of()).isEmpty() && !existed(it));
+            similar = SimilarNames.of(name, known);
+        }
+        Instant failingSince =
+                tried != null && tried.found() == Found.NOWHERE ? tried.first() : null;
+        return new ServiceDescriptor(
+                name,
+                state,
+                instances.stream().anyMatch(ClusterDescriber::runs) ? null : lastEnd,
+                state == ServiceState.CALLABLE ? null : failingSince,
+                instances,
+                ends.stream().limit(MAX_ENDED).map(EndDescriptor::of).toList(),
+                similar);
+    }
+
+    private boolean existed(String service) {
+        Tries tried = tries.get(service);
+        return ended.containsKey(service) || tried != null && tried.found() != Found.NOWHERE;
+    }
+
+    static ServiceState state(
+            List<InstanceDescriptor> instances, @Nullable Instant lastEnd, @Nullable Tries tried) {
+        if (instances.stream().anyMatch(it -> it.state().isReplying() && it.callable())) {
+            return ServiceState.CALLABLE;
+        }
+        if (tried != null
+                && tried.found() == Found.IN_OTHER_REGISTRY
+                && (lastEnd == null || tried.last().isAfter(lastEnd))) {
+            return ServiceState.OTHER_REGISTRY;
+        }
+        if (instances.stream().anyMatch(it -> runs(it) && it.callable())) {
+            return ServiceState.NO_REPLY;
+        }
+        if (instances.stream().anyMatch(ClusterDescriber::runs)) {
+            return ServiceState.NOT_CALLABLE;
+        }
+        return instances.isEmpty() && lastEnd == null
+                ? ServiceState.UNKNOWN
+                : ServiceState.NO_INSTANCE;
+    }
+
+    private static boolean runs(InstanceDescriptor instance) {
+        return instance.state() != CallStatus.DEAD;
+    }
+
+    /**
+     * Returns the node's event log without SUSPECTED entries, which are redundant. A current
+     * suspicion shows in the member's status, and a past one as an entry such as RECOVERED or DIED.
+     */
+    List<EventDescriptor> events() {
+        return running.diagnostics().history().stream()
+                .filter(event -> event.kind() != HistoryEntry.Kind.SUSPECTED)
+                .map(ClusterDescriber::describe)
+                .toList();
+    }
+
+    private MemberDescriptor describe(Member member) {
+        Explanation explanation = running.diagnostics().explain(member.id().address());
+        Status status = explanation.status();
+        Agreement agreement = explanation.agreement();
+        boolean disagrees = Boolean.FALSE.equals(agreement.isSame());
+        return new MemberDescriptor(
+                member.name(),
+                member.id().address().toString(),
+                member.id().toString(),
+                member.status(),
+                member.isFlapping(),
+                member.id().started(),
+                status.since(),
+                member.metadata().<Map<String, String>>map(NodeMetadata::labels).orElse(Map.of()),
+                member.instances().stream().map(Instance::service).toList(),
+                status.evidence(),
+                status.evidence() == null ? null : status.reporters(),
+                member.status() == MemberStatus.SUSPECT ? status.deadAt() : null,
+                agreement.isSame(),
+                disagrees ? agreement.differentSince() : null);
+    }
+
+    private InstanceDescriptor describe(Member member, Instance instance, Status status) {
+        Answer answer = answers.get(new Key(member.id(), instance.key()));
+        EjectionDescriptor ejected =
+                answer == null || answer.ejection == null ? null : ejection(answer.ejection);
+        CallStatus state = CallStatus.of(member, instance, status.evidence(), ejected != null);
+        Instant since = status.instances().get(instance.key());
+        if (state.isOfNode()) {
+            since = status.since();
+        } else if (state == CallStatus.EJECTED && ejected != null) {
+            since = ejected.since();
+        }
+        return new InstanceDescriptor(
+                instance.id(),
+                instance.host(),
+                instance.port(),
+                instance.secure(),
+                instance.version(),
+                instance.metadata(),
+                member.id().address().toString(),
+                state,
+                since,
+                answer != null && answer.reason == null,
+                answer == null ? null : answer.reason,
+                registry == null ? null : registry.override(instance.key()).orElse(null),
+                ejected,
+                null);
+    }
+
+    private static InstanceDescriptor describe(EndedInstance dead) {
+        Instance instance = dead.instance();
+        return new InstanceDescriptor(
+                instance.id(),
+                instance.host(),
+                instance.port(),
+                instance.secure(),
+                instance.version(),
+                instance.metadata(),
+                dead.node().address().toString(),
+                CallStatus.DEAD,
+                dead.at(),
+                false,
+                null,
+                null,
+                null,
+                EndDescriptor.of(dead));
+    }
+
+    private EjectionDescriptor ejection(Failures failures) {
+        return new EjectionDescriptor(
+                instant(failures.firstNanos()),
+                now.plusMillis(failures.ejectedFor().toMillis()),
+                failures.inRow(),
+                failures.last().name());
+    }
+
+    private Instant instant(long nanos) {
+        return now.minusMillis(TimeUnit.NANOSECONDS.toMillis(nowNanos - nanos));
+    }
+
+    private static EventDescriptor describe(HistoryEntry event) {
+        Member member = event.member();
+        Instance first = member == null ? null : member.firstInstance().orElse(null);
+        return new EventDescriptor(
+                event.at(),
+                event.kind(),
+                member == null ? null : member.name(),
+                member == null ? null : member.id().address().toString(),
+                first == null ? null : first.service(),
+                first == null ? null : first.version(),
+                event.kind() == HistoryEntry.Kind.RESTARTED ? event.detail() : null,
+                event.evidence(),
+                event.duration() == null ? null : event.duration().toMillis(),
+                event.kind() == HistoryEntry.Kind.STATUS && first != null ? first.status() : null,
+                event.kind() == HistoryEntry.Kind.EJECTED ? event.detail() : null,
+                event.kind() == HistoryEntry.Kind.PUBLISHED ? event.detail() : null);
+    }
+
+    private record Key(NodeId node, Instance.Key instance) {}
+
+    /** Has no reason if the instance gets calls, and no ejection if it is not ejected. */
+    private record Answer(@Nullable Reason reason, @Nullable Failures ejection) {}
+}

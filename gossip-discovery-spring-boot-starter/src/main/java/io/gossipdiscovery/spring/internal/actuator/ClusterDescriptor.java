@@ -1,0 +1,133 @@
+package io.gossipdiscovery.spring.internal.actuator;
+
+import io.gossipdiscovery.diagnostics.HistoryEntry;
+import io.gossipdiscovery.diagnostics.SettingsComparison;
+import io.gossipdiscovery.model.FailureEvidence;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.routing.Route.Reason;
+import io.gossipdiscovery.spring.internal.actuator.ServiceDescriptor.EndDescriptor;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Response of {@code /actuator/gossip}: the cluster as this node sees it. Members, services, events
+ * and counters are null if the request passed the current version.
+ *
+ * @param time the current time of this machine
+ * @param version token that changes whenever members, services or events change
+ * @param members all members, this node first; dead ones until the node forgets them
+ * @param services instances by service name, also the dead ones. A service that existed in the last
+ *     hour, or that this application has tried to call, may have none
+ * @param absent the services without a running instance, and those whose calls go to another
+ *     registry
+ * @param events what happened in the last hour, oldest first
+ * @param counters totals since the node started, such as sent packets, by name
+ * @param settings versions and settings of all members, if the request asks for them
+ */
+public record ClusterDescriptor(
+        Instant time,
+        String version,
+        String cluster,
+        SelfDescriptor self,
+        @Nullable List<MemberDescriptor> members,
+        @Nullable Map<String, List<InstanceDescriptor>> services,
+        @Nullable List<ServiceDescriptor> absent,
+        @Nullable List<EventDescriptor> events,
+        @Nullable Map<String, Long> counters,
+        @Nullable SettingsComparison settings)
+        implements OperationResponseBody {
+
+    /**
+     * A node of the cluster.
+     *
+     * @param name name of the member's first service instance, or else the member's address
+     * @param address gossip address; {@code /actuator/gossip/{address}} explains the status
+     * @param id address and start time of the member's process, as shown in the log
+     * @param flapping whether the node has failed and recovered too often
+     * @param started when its process started
+     * @param since when this node saw the member enter its current status
+     * @param services services of the node; empty if they are not known yet
+     * @param evidence kind of failure for which the member is suspected or was declared dead
+     * @param reporters number of members that reported it as suspect or dead
+     * @param deadAt when the suspected member will be declared dead unless it replies
+     * @param agrees whether the member has the same view of the cluster as this node
+     */
+    public record MemberDescriptor(
+            String name,
+            String address,
+            String id,
+            MemberStatus status,
+            boolean flapping,
+            Instant started,
+            @Nullable Instant since,
+            Map<String, String> labels,
+            List<String> services,
+            @Nullable FailureEvidence evidence,
+            @Nullable Integer reporters,
+            @Nullable Instant deadAt,
+            @Nullable Boolean agrees,
+            @Nullable Instant disagreesSince) {}
+
+    /**
+     * An instance of a service.
+     *
+     * @param node gossip address of the node that registered the instance
+     * @param since when this node saw the instance enter its current state
+     * @param callable whether this application's load balancer may choose the instance now
+     * @param reason why routing leaves the instance out; null if it is callable, or dead and no
+     *     longer in the catalog
+     * @param override status that an operator set manually in this application's registry, or null
+     * @param ended how the instance ended, if its node is no longer among the members
+     */
+    public record InstanceDescriptor(
+            String id,
+            String host,
+            int port,
+            boolean secure,
+            String version,
+            Map<String, String> metadata,
+            String node,
+            CallStatus state,
+            @Nullable Instant since,
+            boolean callable,
+            @Nullable Reason reason,
+            @Nullable InstanceStatus override,
+            @Nullable EjectionDescriptor ejection,
+            @Nullable EndDescriptor ended) {}
+
+    /**
+     * A period in which this application's load balancer avoids an instance after failed calls.
+     *
+     * @param until when the period ends
+     * @param failures number of failed calls since the last successful one
+     */
+    public record EjectionDescriptor(Instant since, Instant until, int failures, String reason) {}
+
+    /**
+     * An entry of the node's event log.
+     *
+     * @param at when the event happened; if it has a duration ({@code millis}), when it ended
+     * @param member name of the affected member; null if the entry is about this node
+     * @param published if {@code kind} is PUBLISHED, the name of the message that an application
+     *     sent
+     */
+    public record EventDescriptor(
+            Instant at,
+            HistoryEntry.Kind kind,
+            @Nullable String member,
+            @Nullable String address,
+            @Nullable String service,
+            @Nullable String version,
+            @Nullable String previousVersion,
+            @Nullable FailureEvidence evidence,
+            @Nullable Long millis,
+            @Nullable InstanceStatus state,
+            @Nullable String reason,
+            @Nullable String published) {}
+}

@@ -1,0 +1,209 @@
+package io.gossipdiscovery.spring.internal.actuator;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.diagnostics.SettingsComparison;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.InstanceDescriptor;
+import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
+import io.gossipdiscovery.spring.internal.monitoring.CalledServices;
+import io.gossipdiscovery.spring.internal.monitoring.PrometheusTargets;
+import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
+import io.gossipdiscovery.spring.node.GossipNode;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
+import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
+import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
+import org.springframework.boot.actuate.endpoint.annotation.Selector;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The {@code gossip} actuator endpoint: the cluster as this node sees it. An operation that returns
+ * null responds with HTTP 404.
+ */
+@Endpoint(id = "gossip")
+@RegisterReflectionForBinding({ExplanationDescriptor.class, ServiceDescriptor.class})
+public final class GossipEndpoint {
+    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(2);
+
+    private final GossipNode node;
+    private final @Nullable GossipServiceRegistry registry;
+    private final ApplicationRouting routing;
+    private final CalledServices called;
+
+    /**
+     * Creates the actuator endpoint that reports on the given node.
+     *
+     * @param registry supplies the instance statuses that an operator set manually; may be null
+     * @param routing says which instances this application calls
+     */
+    public GossipEndpoint(
+            GossipNode node,
+            @Nullable GossipServiceRegistry registry,
+            ApplicationRouting routing,
+            CalledServices called) {
+        this.node = node;
+        this.registry = registry;
+        this.routing = routing;
+        this.called = called;
+    }
+
+    /** Returns the HTML page that shows the services, members and recent events of the cluster. */
+    @ReadOperation(produces = "text/html;charset=UTF-8")
+    public String page() {
+        return ClusterPage.html();
+    }
+
+    /**
+     * Returns the cluster as this node sees it, or null while the node is stopped.
+     *
+     * @param version the field {@code version} of the caller's previous response. If nothing has
+     *     changed since, the response omits members, services, events and counters
+     * @param settings whether to compare the settings of all members. Takes up to 2 s if some do
+     *     not answer
+     */
+    @ReadOperation
+    public @Nullable ClusterDescriptor report(
+            @Nullable String version, @Nullable Boolean settings) {
+        return node.running()
+                .map(running -> report(running, version, Boolean.TRUE.equals(settings)))
+                .orElse(null);
+    }
+
+    /**
+     * Explains a member, an instance or a service, or lists the targets for Prometheus.
+     *
+     * @param name {@code targets}, the address of a member, the name or id of an instance, or the
+     *     name of a service. If it fits several of them, the first counts
+     * @return a list of targets, an {@link ExplanationDescriptor} or a {@link ServiceDescriptor}.
+     *     Null if the name is unknown
+     */
+    @ReadOperation
+    public @Nullable Object explain(@Selector String name) {
+        GossipDiscovery running = node.running().orElse(null);
+        if (running == null) {
+            return null;
+        }
+        if (name.equals("targets")) {
+            return PrometheusTargets.of(running);
+        }
+        return Optional.<Object>empty()
+                .or(() -> explainMember(running, name))
+                .or(() -> explainEnded(running, name))
+                .or(() -> describer(running).service(name))
+                .orElse(null);
+    }
+
+    /**
+     * Fetches another node's member list and compares it with the local list. Takes up to 2 s.
+     *
+     * @param member address, name or instance id of the member to compare with
+     * @param part must be {@code differences}
+     */
+    @ReadOperation
+    public @Nullable DifferencesDescriptor compare(@Selector String member, @Selector String part) {
+        return node.running()
+                .filter(running -> part.equals("differences"))
+                .flatMap(
+                        running ->
+                                address(running, member)
+                                        .flatMap(
+                                                address ->
+                                                        running.diagnostics()
+                                                                .explain(address)
+                                                                .member())
+                                        .map(found -> DifferencesDescriptor.read(running, found)))
+                .orElse(null);
+    }
+
+    private ClusterDescriptor report(
+            GossipDiscovery running, @Nullable String lastVersion, boolean comparesSettings) {
+        SettingsComparison settings =
+                comparesSettings
+                        ? running.diagnostics().compareSettings(ANSWER_TIMEOUT).join()
+                        : null;
+        // Read the version first, so that the reported data is never older than the version.
+        String changes =
+                Long.toString(running.self().generation(), Character.MAX_RADIX)
+                        + "-"
+                        + running.diagnostics().changes();
+        ClusterDescriber describer = describer(running);
+        String version = changes + "-" + describer.version();
+        Instant now = Instant.ofEpochMilli(System.currentTimeMillis());
+        SelfDescriptor self = SelfDescriptor.of(running);
+        String cluster = node.config().cluster();
+        if (version.equals(lastVersion)) {
+            return new ClusterDescriptor(
+                    now, version, cluster, self, null, null, null, null, null, settings);
+        }
+
+        Map<String, List<InstanceDescriptor>> services = describer.services();
+        return new ClusterDescriptor(
+                now,
+                version,
+                cluster,
+                self,
+                describer.members(),
+                services,
+                describer.absent(services),
+                describer.events(),
+                running.diagnostics().counters(),
+                settings);
+    }
+
+    private static Optional<Address> address(GossipDiscovery running, String text) {
+        Optional<Address> owner =
+                running.members().stream()
+                        .filter(member -> isNamed(member, text))
+                        .max(Comparator.comparing(member -> member.status().isLive()))
+                        .map(member -> member.id().address());
+        return owner.or(
+                () -> {
+                    try {
+                        return Optional.of(Address.parse(text));
+                    } catch (IllegalArgumentException e) {
+                        return Optional.empty();
+                    }
+                });
+    }
+
+    private static boolean isNamed(Member member, String text) {
+        return member.name().equals(text)
+                || member.instances().stream().anyMatch(instance -> instance.id().equals(text));
+    }
+
+    private Optional<ExplanationDescriptor> explainMember(GossipDiscovery running, String name) {
+        return address(running, name)
+                .map(running.diagnostics()::explain)
+                .filter(found -> found.member().isPresent() || !found.steps().isEmpty())
+                .map(
+                        found ->
+                                ExplanationDescriptor.of(
+                                        found,
+                                        found.member()
+                                                .map(describer(running)::calls)
+                                                .orElse(null)));
+    }
+
+    private static Optional<ExplanationDescriptor> explainEnded(
+            GossipDiscovery running, String name) {
+        return running.diagnostics().endedInstances().stream()
+                .filter(it -> it.instance().id().equals(name) || it.instance().name().equals(name))
+                .reduce((earlier, later) -> later)
+                .map(
+                        it ->
+                                ExplanationDescriptor.of(
+                                        it, running.diagnostics().explain(it.node().address())));
+    }
+
+    private ClusterDescriber describer(GossipDiscovery running) {
+        return new ClusterDescriber(running, registry, routing, called);
+    }
+}

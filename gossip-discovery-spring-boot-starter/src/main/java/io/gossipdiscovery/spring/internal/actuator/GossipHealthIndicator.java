@@ -1,0 +1,107 @@
+package io.gossipdiscovery.spring.internal.actuator;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.diagnostics.EncryptionStatus;
+import io.gossipdiscovery.diagnostics.SeedLookup;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
+import io.gossipdiscovery.spring.internal.actuator.SelfDescriptor.Encryption;
+import io.gossipdiscovery.spring.node.GossipNode;
+
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.health.contributor.Status;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Reports the node's health. A node without peers is {@code UP}, because the first node of a
+ * cluster starts alone. A node that has failed or makes no progress is {@code DOWN}.
+ */
+public final class GossipHealthIndicator implements HealthIndicator {
+    private final GossipNode node;
+    private final Status isolated;
+
+    /**
+     * Creates an indicator that reports the health of the given node.
+     *
+     * @param isolated status to report while this node has peers but none of them replies
+     */
+    public GossipHealthIndicator(GossipNode node, Status isolated) {
+        this.node = node;
+        this.isolated = isolated;
+    }
+
+    @Override
+    public Health health() {
+        return node.running()
+                .map(this::health)
+                .orElseGet(() -> Health.down().withDetail("reason", "The node is stopped").build());
+    }
+
+    private Health health(GossipDiscovery running) {
+        List<Member> members = running.members();
+        EncryptionStatus encryption = running.diagnostics().encryption();
+        Health.Builder health =
+                running.diagnostics()
+                        .failure()
+                        .map(reason -> Health.down().withDetail("reason", reason))
+                        .orElseGet(
+                                () ->
+                                        Health.status(
+                                                running.diagnostics().isIsolated()
+                                                        ? isolated
+                                                        : Status.UP));
+        return health.withDetail("self", running.self().toString())
+                .withDetail("cluster", node.config().cluster())
+                .withDetail("peers", peers(running, members))
+                .withDetail("members", countByStatus(members))
+                .withDetail("localHealth", running.diagnostics().localHealth())
+                .withDetail("isolated", running.diagnostics().isIsolated())
+                .withDetail("unreached", running.diagnostics().isUnreached())
+                .withDetail("unreachableInstances", unreachable(running))
+                .withDetail("seeds", node.config().seeds())
+                .withDetail("failingSeeds", failures(running.diagnostics().seeds()))
+                .withDetail("encryption", Encryption.of(running).name().toLowerCase(Locale.ROOT))
+                .withDetail("keys", encryption.keys())
+                .withDetail(
+                        "membersWithoutLastKey",
+                        encryption.membersWithoutLastKey().stream().map(Address::toString).toList())
+                .build();
+    }
+
+    /** Returns the number of other live nodes. */
+    private static long peers(GossipDiscovery running, List<Member> members) {
+        return members.stream()
+                .filter(member -> member.status().isLive())
+                .filter(member -> !member.id().equals(running.self()))
+                .count();
+    }
+
+    /** Returns instances of this application to which callers could not connect. */
+    private static List<String> unreachable(GossipDiscovery running) {
+        return running.diagnostics().unreachableInstances().stream()
+                .map(instance -> new GossipServiceInstance(instance).toString())
+                .toList();
+    }
+
+    private static Map<String, Integer> countByStatus(List<Member> members) {
+        Map<String, Integer> counts = new TreeMap<>();
+        members.forEach(member -> counts.merge(member.status().name(), 1, Integer::sum));
+        return counts;
+    }
+
+    private static Map<String, String> failures(List<SeedLookup> seeds) {
+        Map<String, String> failures = new TreeMap<>();
+        for (SeedLookup answer : seeds) {
+            if (!answer.failure().isEmpty()) {
+                failures.put(answer.source(), answer.failure());
+            }
+        }
+        return failures;
+    }
+}

@@ -1,0 +1,31 @@
+package io.gossipdiscovery.spring.internal.actuator;
+
+import io.gossipdiscovery.spring.node.GossipNode;
+
+import org.springframework.boot.actuate.info.Info;
+import org.springframework.boot.actuate.info.InfoContributor;
+
+import java.util.Map;
+
+/** Adds the node id and cluster name to the {@code info} actuator endpoint. */
+public final class GossipInfoContributor implements InfoContributor {
+    private final GossipNode node;
+
+    public GossipInfoContributor(GossipNode node) {
+        this.node = node;
+    }
+
+    @Override
+    public void contribute(Info.Builder builder) {
+        node.running()
+                .ifPresent(
+                        running ->
+                                builder.withDetail(
+                                        "gossip",
+                                        Map.of(
+                                                "id",
+                                                running.self().toString(),
+                                                "cluster",
+                                                node.config().cluster())));
+    }
+}

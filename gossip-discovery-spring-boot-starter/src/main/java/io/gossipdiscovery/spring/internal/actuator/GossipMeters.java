@@ -1,0 +1,201 @@
+package io.gossipdiscovery.spring.internal.actuator;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.spring.internal.actuator.SelfDescriptor.Encryption;
+import io.gossipdiscovery.spring.node.GossipNode;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
+
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.function.ToDoubleFunction;
+
+/**
+ * Micrometer meters of the node, used by the dashboard in {@code docs/metrics}. {@link
+ * GossipDiscovery#counters} provides more detailed counters.
+ *
+ * <p>Meters are not tagged by member, so their number does not grow with the cluster. The tags
+ * {@code gossip.cluster} and {@code gossip.service} are prefixed to avoid a clash with the {@code
+ * cluster} and {@code service} labels that Prometheus often adds.
+ */
+public final class GossipMeters implements MeterBinder {
+    private static final String CLUSTER = "gossip.cluster";
+    private static final String SERVICE = "gossip.service";
+    private static final String REJECTED = "rejected.";
+
+    private final GossipNode node;
+
+    public GossipMeters(GossipNode node) {
+        this.node = node;
+    }
+
+    @Override
+    public void bindTo(MeterRegistry registry) {
+        bindCluster(registry);
+        bindReachability(registry);
+        bindHealth(registry);
+        bindEncryption(registry);
+        bindCost(registry);
+        bindRejections(registry);
+        bindThrottled(registry, "bytes_per_second", "gossip.throttled");
+        bindThrottled(registry, "metadata_changes", "metadata.throttled");
+    }
+
+    /** Registers a gauge for the number of callable instances of a service. */
+    public Gauge bindCalledService(MeterRegistry registry, String service, DiscoveryClient client) {
+        return Gauge.builder(
+                        "gossip.callable.instances", client, it -> it.getInstances(service).size())
+                .tags(CLUSTER, node.config().cluster(), SERVICE, service)
+                .description(
+                        "Instances that this application can call, for each service it has called")
+                .register(registry);
+    }
+
+    private void bindCluster(MeterRegistry registry) {
+        for (MemberStatus status : MemberStatus.values()) {
+            gauge("gossip.members", running -> count(running, status))
+                    .tag("status", text(status))
+                    .description(
+                            "Members, including this node, by status: alive, suspect, dead or left")
+                    .register(registry);
+        }
+        for (InstanceStatus status : InstanceStatus.values()) {
+            gauge("gossip.instances", running -> count(running.catalog(), status))
+                    .tag("status", text(status))
+                    .description(
+                            "Instances of all services by status, such as up, draining or down")
+                    .register(registry);
+        }
+    }
+
+    private void bindReachability(MeterRegistry registry) {
+        gauge("gossip.isolated", running -> running.diagnostics().isIsolated() ? 1 : 0)
+                .description(
+                        "1 while no other node replies to this node. Always 0 in clusters of two or"
+                                + " three nodes")
+                .register(registry);
+        gauge("gossip.stalled", running -> running.diagnostics().failure().isPresent() ? 1 : 0)
+                .description("1 while this node has failed or makes no progress")
+                .register(registry);
+        gauge("gossip.unreached", running -> running.diagnostics().isUnreached() ? 1 : 0)
+                .description("1 while other nodes cannot reach the advertised address of this node")
+                .register(registry);
+        gauge(
+                        "gossip.unreachable.instances",
+                        running -> running.diagnostics().unreachableInstances().size())
+                .description(
+                        "Instances of this application to which callers could not connect in the"
+                                + " last 10 minutes")
+                .register(registry);
+    }
+
+    private void bindHealth(MeterRegistry registry) {
+        gauge("gossip.local.health", running -> running.diagnostics().localHealth())
+                .description("Slowness of this node itself. 0 is healthy")
+                .register(registry);
+        counter("gossip.refutations", "refutations")
+                .description("Times that others suspected this node, although it was running")
+                .register(registry);
+        for (String result : List.of("answered", "failed")) {
+            counter("gossip.probes", "probes." + result)
+                    .tag("result", result)
+                    .description("Probes of other nodes by result: answered or failed")
+                    .register(registry);
+        }
+        counter("gossip.failures", "failures")
+                .description(
+                        "Events that the node skipped because of an error in its code, or lack of memory")
+                .register(registry);
+    }
+
+    private void bindEncryption(MeterRegistry registry) {
+        for (Encryption status : Encryption.values()) {
+            gauge("gossip.encryption", running -> Encryption.of(running) == status ? 1 : 0)
+                    .tag("status", text(status))
+                    .description(
+                            "1 for the present status of encryption: on, off (loopback only) or unprotected")
+                    .register(registry);
+        }
+    }
+
+    private void bindCost(MeterRegistry registry) {
+        for (String transport : List.of("udp", "tcp")) {
+            counter("gossip.sent", transport + ".bytes.sent")
+                    .tag("transport", transport)
+                    .baseUnit("bytes")
+                    .description("Bytes sent to other nodes")
+                    .register(registry);
+            counter("gossip.received", transport + ".bytes.received")
+                    .tag("transport", transport)
+                    .baseUnit("bytes")
+                    .description("Bytes received from other nodes")
+                    .register(registry);
+        }
+        counter("gossip.cpu.time", running -> running.diagnostics().cpuTime().toNanos() / 1e9)
+                .baseUnit("seconds")
+                .description("CPU time of the thread that runs the protocol")
+                .register(registry);
+    }
+
+    private void bindRejections(MeterRegistry registry) {
+        for (String counter : RunningNode.counterNames()) {
+            if (counter.startsWith(REJECTED)) {
+                counter("gossip.rejected", counter)
+                        .tag("reason", counter.substring(REJECTED.length()))
+                        .description("Received packets that the node dropped, by reason")
+                        .register(registry);
+            }
+        }
+    }
+
+    private void bindThrottled(MeterRegistry registry, String limit, String counter) {
+        counter("gossip.throttled", counter)
+                .tag("limit", limit)
+                .description("Times that news waited because of a limit")
+                .register(registry);
+    }
+
+    /** Builds a gauge that is 0 while the node is not running. */
+    private Gauge.Builder<GossipNode> gauge(String name, ToDoubleFunction<GossipDiscovery> value) {
+        return Gauge.builder(name, node, valueIfRunning(value))
+                .tag(CLUSTER, node.config().cluster());
+    }
+
+    private FunctionCounter.Builder<GossipNode> counter(String name, String counter) {
+        return counter(name, running -> running.diagnostics().counters().get(counter));
+    }
+
+    private FunctionCounter.Builder<GossipNode> counter(
+            String name, ToDoubleFunction<GossipDiscovery> value) {
+        return FunctionCounter.builder(name, node, valueIfRunning(value))
+                .tag(CLUSTER, node.config().cluster());
+    }
+
+    private static ToDoubleFunction<GossipNode> valueIfRunning(
+            ToDoubleFunction<GossipDiscovery> value) {
+        return node -> node.running().map(value::applyAsDouble).orElse(0.0);
+    }
+
+    private static long count(GossipDiscovery running, MemberStatus status) {
+        return running.members().stream().filter(member -> member.status() == status).count();
+    }
+
+    private static long count(Catalog catalog, InstanceStatus status) {
+        return catalog.services().stream()
+                .flatMap(service -> catalog.all(service).stream())
+                .filter(entry -> entry.instance().status() == status)
+                .count();
+    }
+
+    private static String text(Enum<?> value) {
+        return value.name().toLowerCase(Locale.ROOT);
+    }
+}

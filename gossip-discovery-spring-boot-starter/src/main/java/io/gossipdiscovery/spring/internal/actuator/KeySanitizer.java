@@ -1,0 +1,77 @@
+package io.gossipdiscovery.spring.internal.actuator;
+
+import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.PREFIX;
+
+import org.springframework.boot.actuate.endpoint.SanitizableData;
+import org.springframework.boot.actuate.endpoint.SanitizingFunction;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.Environment;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/**
+ * Hides each value that contains a key of the cluster, whatever the name of its property, even if
+ * the actuator shows all other values. Thread-safe.
+ */
+public final class KeySanitizer implements SanitizingFunction {
+    /** 32 bytes in base64, without the padding, which is optional. */
+    private static final Pattern KEY = Pattern.compile("[A-Za-z0-9+/]{43}");
+
+    /** Hides a key that another property source overrides, and so is not known by its value. */
+    private static final Pattern NAME =
+            Pattern.compile("gossip[._]discovery[._]security[._]key", Pattern.CASE_INSENSITIVE);
+
+    private final Environment environment;
+
+    /** Includes earlier keys, because the node keeps its keys if the environment changes. */
+    private final Set<String> keys = ConcurrentHashMap.newKeySet();
+
+    /**
+     * Creates a function that hides the keys of {@code security.key} and {@code security.key-file}.
+     */
+    public KeySanitizer(Environment environment) {
+        this.environment = environment;
+        readKeys();
+    }
+
+    @Override
+    public SanitizableData apply(SanitizableData data) {
+        String value = String.valueOf(data.getValue());
+        if (KEY.matcher(value).find()) {
+            readKeys();
+            if (keys.stream().anyMatch(value::contains)) {
+                return data.withSanitizedValue();
+            }
+        }
+        return NAME.matcher(data.getKey()).find() ? data.withSanitizedValue() : data;
+    }
+
+    private void readKeys() {
+        Binder binder = Binder.get(environment);
+        binder.bind(PREFIX + ".security.key", Bindable.listOf(String.class))
+                .orElse(List.of())
+                .forEach(this::addKeys);
+        binder.bind(PREFIX + ".security.key-file", String.class).ifBound(this::readFile);
+    }
+
+    private void readFile(String file) {
+        try {
+            addKeys(Files.readString(Path.of(file)));
+        } catch (IOException | InvalidPathException e) {
+            // the node reports this
+        }
+    }
+
+    private void addKeys(String text) {
+        KEY.matcher(text).results().map(MatchResult::group).forEach(keys::add);
+    }
+}

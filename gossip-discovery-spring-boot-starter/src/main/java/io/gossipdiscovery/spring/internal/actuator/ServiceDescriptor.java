@@ -1,0 +1,74 @@
+package io.gossipdiscovery.spring.internal.actuator;
+
+import io.gossipdiscovery.diagnostics.EndedInstance;
+import io.gossipdiscovery.model.FailureEvidence;
+import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.InstanceDescriptor;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * Response of {@code /actuator/gossip/{service}}: whether this application can call a service, and
+ * why not.
+ *
+ * @param since when the last instance ended, if the service has no running one; otherwise null
+ * @param failingSince since when the calls of this application find no instance, or null
+ * @param instances the running instances, and the dead ones that were not restarted
+ * @param ended the latest instances that ended in the last hour, latest first
+ * @param similar for a service that is UNKNOWN, known services with a similar name
+ */
+public record ServiceDescriptor(
+        String name,
+        ServiceState state,
+        @Nullable Instant since,
+        @Nullable Instant failingSince,
+        List<InstanceDescriptor> instances,
+        List<EndDescriptor> ended,
+        List<String> similar)
+        implements OperationResponseBody {
+
+    /** Whether a service gets calls from this application. */
+    public enum ServiceState {
+        /** At least one running instance gets calls, and replies to probes. */
+        CALLABLE,
+        /** Calls go only to instances that do not reply to probes. */
+        NO_REPLY,
+        /** Instances run, but none of them gets calls. Each has its reason. */
+        NOT_CALLABLE,
+        /** All instances have ended. */
+        NO_INSTANCE,
+        /** No instance in the cluster gets calls, but the latest call found one elsewhere. */
+        OTHER_REGISTRY,
+        /** This application has tried to call it, and knows no instance of the last hour. */
+        UNKNOWN
+    }
+
+    /**
+     * How an instance ended.
+     *
+     * @param name what people read as the name of the instance
+     * @param node gossip address of its node. Another process may have it now
+     * @param started when the process of that node started
+     * @param evidence why the node was declared dead, or null
+     */
+    public record EndDescriptor(
+            String name,
+            String node,
+            Instant started,
+            Instant at,
+            EndedInstance.Cause cause,
+            @Nullable FailureEvidence evidence) {
+        static EndDescriptor of(EndedInstance ended) {
+            return new EndDescriptor(
+                    ended.instance().name(),
+                    ended.node().address().toString(),
+                    ended.node().started(),
+                    ended.at(),
+                    ended.cause(),
+                    ended.evidence());
+        }
+    }
+}

@@ -1,0 +1,66 @@
+package io.gossipdiscovery.spring.internal.configserver;
+
+import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.PREFIX;
+
+import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.internal.settings.TestIsolation;
+
+import org.springframework.boot.bootstrap.ConfigurableBootstrapContext;
+import org.springframework.boot.context.event.ApplicationStartingEvent;
+import org.springframework.cloud.config.client.ConfigServerConfigDataLocationResolver.PropertyResolver;
+import org.springframework.cloud.config.client.ConfigServerInstanceProvider.Function;
+import org.springframework.context.ApplicationListener;
+import org.springframework.util.ClassUtils;
+
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Lets {@code spring.config.import=configserver:} find its server by gossip. It is a listener, so
+ * that it runs after the initializers with which other registries offer the same.
+ */
+public final class ConfigImportListener implements ApplicationListener<ApplicationStartingEvent> {
+    @Override
+    public void onApplicationEvent(ApplicationStartingEvent event) {
+        if (ClassUtils.isPresent(
+                "org.springframework.cloud.config.client.ConfigServerInstanceProvider",
+                ConfigImportListener.class.getClassLoader())) {
+            WithConfigClient.register(event.getBootstrapContext());
+        }
+    }
+
+    private static final class WithConfigClient {
+        static void register(ConfigurableBootstrapContext bootstrap) {
+            var otherRegistry = bootstrap.getRegisteredInstanceSupplier(Function.class);
+            bootstrap.register(
+                    Function.class,
+                    context -> {
+                        Function other = otherRegistry == null ? null : otherRegistry.get(context);
+                        return create(bootstrap, other == null ? service -> List.of() : other);
+                    });
+        }
+
+        private static Function create(ConfigurableBootstrapContext bootstrap, Function other) {
+            PropertyResolver settings =
+                    Objects.requireNonNull(bootstrap.get(PropertyResolver.class));
+            // Such a test gets a cluster of its own, but only after this look-up.
+            boolean isIsolated =
+                    TestIsolation.isInTest()
+                            && settings.get(PREFIX + ".cluster", String.class, "").isEmpty();
+            if (isIsolated
+                    || !settings.get(PREFIX + ".enabled", Boolean.class, true)
+                    || !settings.get("spring.cloud.discovery.enabled", Boolean.class, true)) {
+                return other;
+            }
+            ConfigServerLookUp lookUp =
+                    new ConfigServerLookUp(
+                            () ->
+                                    settings.resolveOrCreateConfigurationProperties(
+                                            PREFIX, GossipDiscoveryProperties.class),
+                            other::apply);
+            bootstrap.addCloseListener(
+                    closed -> closed.getApplicationContext().addApplicationListener(lookUp));
+            return lookUp;
+        }
+    }
+}

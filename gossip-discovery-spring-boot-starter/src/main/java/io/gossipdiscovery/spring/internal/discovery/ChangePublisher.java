@@ -1,0 +1,134 @@
+package io.gossipdiscovery.spring.internal.discovery;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.Subscription;
+import io.gossipdiscovery.routing.Router;
+import io.gossipdiscovery.spring.discovery.MemberChangedEvent;
+import io.gossipdiscovery.spring.discovery.ServiceInstancesChangedEvent;
+import io.gossipdiscovery.spring.internal.node.DaemonThreads;
+import io.gossipdiscovery.spring.node.GossipNode;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.SmartLifecycle;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ExecutorService;
+
+/**
+ * Publishes application events when members or services change: {@link MemberChangedEvent}, {@link
+ * ServiceInstancesChangedEvent} and Spring Cloud's {@link HeartbeatEvent}, which refreshes the
+ * routes of gateways.
+ *
+ * <p>Listeners run sequentially on a dedicated thread. A slow listener delays later events.
+ */
+public final class ChangePublisher implements SmartLifecycle, AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(ChangePublisher.class);
+
+    private final GossipNode node;
+    private final ApplicationEventPublisher publisher;
+    private final Router router;
+    private final ServiceInstances instances = new ServiceInstances();
+    private final List<Subscription> subscriptions = new ArrayList<>();
+    private final ExecutorService thread = DaemonThreads.named("gossip-events");
+
+    // members, services and heartbeats are confined to the gossip-events thread.
+    private Map<Address, Member> members = Map.of();
+    private Map<String, List<ServiceInstance>> services = Map.of();
+    private long heartbeats;
+
+    /**
+     * Creates the bean that publishes cluster changes as Spring events.
+     *
+     * @param router has the filters of the application
+     */
+    public ChangePublisher(GossipNode node, ApplicationEventPublisher publisher, Router router) {
+        this.node = node;
+        this.publisher = publisher;
+        this.router = router.withInstancesWithoutPort();
+    }
+
+    @Override
+    public synchronized void start() {
+        if (subscriptions.isEmpty()) {
+            GossipDiscovery running = node.discovery();
+            Address self = running.self().address();
+            subscriptions.add(
+                    running.watch(
+                            running::members, current -> membersChanged(self, current), thread));
+            subscriptions.add(running.watch(running::catalog, this::catalogChanged, thread));
+        }
+    }
+
+    @Override
+    public synchronized void stop() {
+        subscriptions.forEach(Subscription::close);
+        subscriptions.clear();
+    }
+
+    @Override
+    public void close() {
+        thread.shutdown();
+    }
+
+    @Override
+    public synchronized boolean isRunning() {
+        return !subscriptions.isEmpty();
+    }
+
+    private void membersChanged(Address self, List<Member> current) {
+        Map<Address, Member> previous = members;
+        members = new HashMap<>();
+        for (Member member : current) {
+            Address address = member.id().address();
+            Member before = previous.get(address);
+            if (address.equals(self) || before == null && !member.status().isLive()) {
+                continue; // Nodes that were already dead when first seen have no events.
+            }
+            members.put(address, member);
+            if (before == null
+                    || !before.id().equals(member.id())
+                    || before.status() != member.status()) {
+                publish(new MemberChangedEvent(before, member));
+            }
+        }
+    }
+
+    private void catalogChanged(Catalog catalog) {
+        Map<String, List<ServiceInstance>> previous = services;
+        services = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        for (String name : catalog.services()) {
+            services.put(name, instances.of(router.route(catalog, name, 0)));
+        }
+        TreeSet<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        names.addAll(services.keySet());
+        names.addAll(previous.keySet());
+        for (String name : names) {
+            List<ServiceInstance> before = previous.getOrDefault(name, List.of());
+            List<ServiceInstance> after = services.getOrDefault(name, List.of());
+            if (!before.equals(after)) {
+                publish(new ServiceInstancesChangedEvent(name, before, after));
+            }
+        }
+        publish(new HeartbeatEvent(this, ++heartbeats));
+    }
+
+    private void publish(Object event) {
+        try {
+            publisher.publishEvent(event);
+        } catch (RuntimeException e) {
+            log.warn("An event listener failed for {}", event, e);
+        }
+    }
+}

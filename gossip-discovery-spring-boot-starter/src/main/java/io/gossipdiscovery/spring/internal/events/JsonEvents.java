@@ -1,0 +1,159 @@
+package io.gossipdiscovery.spring.internal.events;
+
+import io.gossipdiscovery.internal.common.Printable;
+import io.gossipdiscovery.messaging.Answers;
+import io.gossipdiscovery.messaging.EventQueue;
+import io.gossipdiscovery.messaging.EventsLost;
+import io.gossipdiscovery.messaging.Messaging;
+import io.gossipdiscovery.messaging.UserEvent;
+import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.model.Subscription;
+import io.gossipdiscovery.spring.events.GossipEvents;
+import io.gossipdiscovery.spring.events.QuestionHandler;
+import io.gossipdiscovery.spring.node.GossipNode;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.util.function.SingletonSupplier;
+
+import tools.jackson.databind.json.JsonMapper;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/** Writes events and questions as JSON, and passes received ones to listeners and handlers. */
+public final class JsonEvents implements GossipEvents {
+    private final GossipNode node;
+    private final Supplier<JsonMapper> json =
+            SingletonSupplier.of(() -> EventJson.builder().build());
+    private final ApplicationEventPublisher listeners;
+    private final Set<Class<?>> types;
+    private final Iterable<QuestionHandler<?>> handlers;
+    private final Set<Class<?>> readableTypes = ConcurrentHashMap.newKeySet();
+
+    /**
+     * Creates the API through which this application exchanges events and questions with others.
+     *
+     * @param listeners Spring's publisher, which is given each received event
+     * @param types types of events that this application publishes and receives
+     * @param handlers the beans that answer questions of other applications. Read only by {@link
+     *     #subscribe}, because they may depend on this object
+     */
+    public JsonEvents(
+            GossipNode node,
+            ApplicationEventPublisher listeners,
+            Collection<Class<?>> types,
+            Iterable<QuestionHandler<?>> handlers) {
+        this.node = node;
+
+        this.listeners = listeners;
+        this.types = Set.copyOf(types);
+        this.handlers = handlers;
+    }
+
+    @Override
+    public void publish(Object event) {
+        Class<?> type =
+                event instanceof Enum<?> constant ? constant.getDeclaringClass() : event.getClass();
+        if (!types.contains(type)) {
+            throw new IllegalArgumentException(
+                    "Add " + type.getName() + " to gossip.discovery.event-types");
+        }
+        byte[] payload = write(event);
+        if (!readableTypes.contains(type)) {
+            read(payload, type); // fails here, instead of in all receivers
+            readableTypes.add(type);
+        }
+        messaging().publish(type.getName(), payload);
+    }
+
+    @Override
+    public <T> CompletableFuture<Replies<T>> ask(
+            Object question, Class<T> answer, Duration timeout) {
+        return messaging()
+                .ask(question.getClass().getName(), write(question), timeout)
+                .thenApply(answers -> read(answers, answer));
+    }
+
+    /**
+     * Starts passing events to Spring's listeners, and requests to {@link QuestionHandler} beans.
+     */
+    public List<Subscription> subscribe(Messaging messaging) {
+        EventQueue queue = messaging.newEventQueue("application-events");
+        for (Class<?> type : types) {
+            queue.subscribe(type.getName(), event -> receive(event, type));
+        }
+        queue.onEventsLost(listeners::publishEvent);
+        List<Subscription> subscriptions = new ArrayList<>(List.of(queue));
+        handlers.forEach(handler -> subscriptions.add(answer(messaging, handler)));
+        return subscriptions;
+    }
+
+    private void receive(UserEvent received, Class<?> type) {
+        Object event;
+        try {
+            event = read(received.payload(), type);
+        } catch (IllegalArgumentException e) {
+            listeners.publishEvent(
+                    new EventsLost(received.publisher(), received.number(), received.number()));
+            throw e;
+        }
+        listeners.publishEvent(event);
+    }
+
+    private <Q> Subscription answer(Messaging messaging, QuestionHandler<Q> handler) {
+        return messaging.answer(
+                handler.type().getName(),
+                question -> {
+                    Q asked = read(question, handler.type());
+                    return write(handler.answer().apply(asked));
+                });
+    }
+
+    private <T> Replies<T> read(Answers answers, Class<T> type) {
+        Map<NodeId, T> values = new LinkedHashMap<>();
+        List<NodeId> missing = new ArrayList<>(answers.missing());
+        answers.answers()
+                .forEach(
+                        (member, answer) -> {
+                            try {
+                                values.put(member, read(answer, type));
+                            } catch (IllegalArgumentException e) {
+                                missing.add(member);
+                            }
+                        });
+        return new Replies<>(values, missing);
+    }
+
+    private <T> T read(byte[] payload, Class<T> type) {
+        try {
+            return json.get().readValue(payload, type);
+        } catch (Exception e) { // not passed on, because its message has text of the sender
+            throw new IllegalArgumentException(
+                    "Cannot read "
+                            + type.getName()
+                            + " from JSON: "
+                            + Printable.of(String.valueOf(e.getMessage())));
+        }
+    }
+
+    private byte[] write(@Nullable Object value) {
+        try {
+            return json.get().writeValueAsBytes(value);
+        } catch (Exception e) { // checked in Jackson 2
+            throw new IllegalArgumentException("Cannot write JSON: " + e.getMessage(), e);
+        }
+    }
+
+    private Messaging messaging() {
+        return node.discovery().messaging();
+    }
+}

@@ -1,0 +1,114 @@
+package io.gossipdiscovery.spring.internal.loadbalancer;
+
+import io.gossipdiscovery.routing.Route;
+import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
+import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
+import io.gossipdiscovery.spring.internal.migration.MergingDiscoveryClient;
+import io.gossipdiscovery.spring.internal.migration.MergingReactiveDiscoveryClient;
+import io.gossipdiscovery.spring.node.GossipNode;
+
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
+
+import reactor.core.publisher.Flux;
+
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Wraps the application's discovery clients so that the load balancer gets the instances that
+ * routing chooses for this application's calls.
+ *
+ * <p>Zone preference, sticky sessions and similar features apply to the remaining instances.
+ */
+public final class CallableInstances {
+    private final GossipNode node;
+    private final ApplicationRouting routing;
+    private final CallOutcomes outcomes;
+    private final Duration cacheTime;
+    private final ServiceInstances instances = new ServiceInstances();
+
+    /**
+     * Creates the wrapper for one application.
+     *
+     * @param cacheTime how long the load balancer keeps the list of another registry
+     */
+    public CallableInstances(
+            GossipNode node,
+            ApplicationRouting routing,
+            CallOutcomes outcomes,
+            Duration cacheTime) {
+        this.cacheTime = cacheTime;
+        this.node = node;
+        this.routing = routing;
+        this.outcomes = outcomes;
+    }
+
+    public DiscoveryClient wrap(DiscoveryClient client) {
+        return new Blocking(
+                client instanceof MergingDiscoveryClient it ? it.keeping(cacheTime) : client, this);
+    }
+
+    public ReactiveDiscoveryClient wrap(ReactiveDiscoveryClient client) {
+        return new Reactive(
+                client instanceof MergingReactiveDiscoveryClient it
+                        ? it.keeping(cacheTime)
+                        : client,
+                this);
+    }
+
+    /**
+     * Replaces the answer of our own client by the route for calls, which may have other instances.
+     * Any other answer comes from another registry or from the application, and only gets shorter.
+     */
+    private List<ServiceInstance> select(String service, List<ServiceInstance> found) {
+        long now = System.nanoTime();
+        if (!found.equals(routing.client().getInstances(service))) {
+            List<ServiceInstance> withPort =
+                    found.stream().filter(it -> it.getPort() != 0).toList();
+            return routing.history().withoutFailing(withPort, outcomes::targetOf, now);
+        }
+        Route route = routing.router().route(node.catalog(), service, now);
+        outcomes.checkEjected(route, now);
+        return instances.of(route);
+    }
+
+    private record Blocking(DiscoveryClient client, CallableInstances callable)
+            implements DiscoveryClient {
+        @Override
+        public String description() {
+            return client.description();
+        }
+
+        @Override
+        public List<ServiceInstance> getInstances(String service) {
+            return callable.select(service, client.getInstances(service));
+        }
+
+        @Override
+        public List<String> getServices() {
+            return client.getServices();
+        }
+    }
+
+    private record Reactive(ReactiveDiscoveryClient client, CallableInstances callable)
+            implements ReactiveDiscoveryClient {
+        @Override
+        public String description() {
+            return client.description();
+        }
+
+        @Override
+        public Flux<ServiceInstance> getInstances(String service) {
+            return client.getInstances(service)
+                    .collectList()
+                    .flatMapIterable(found -> callable.select(service, found));
+        }
+
+        @Override
+        public Flux<String> getServices() {
+            return client.getServices();
+        }
+    }
+}

@@ -1,0 +1,131 @@
+package io.gossipdiscovery.spring.internal.loadbalancer;
+
+import io.gossipdiscovery.routing.CallHistory.Target;
+import io.gossipdiscovery.routing.ConnectionFailure;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.ssl.SslBundles;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.security.NoSuchAlgorithmException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+
+/**
+ * Connects to an instance to find out whether a client's failure was the instance's. Sends no
+ * request. Thread-safe.
+ *
+ * <p>The client's exception does not tell. It may be about the target of a redirect, or about the
+ * client of a gateway that has aborted its upload.
+ */
+final class ConnectionCheck {
+    /** Checks that run at the same time. At the limit, the client's failure counts unchecked. */
+    private static final int MAX_CHECKS = 16;
+
+    /** Time for the TCP connection. After it, the instance counts as not reachable. */
+    private static final int CONNECT_MILLIS = 1000;
+
+    /** Time for each answer in the TLS handshake. After it, the handshake counts as failed. */
+    private static final int HANDSHAKE_MILLIS = 5000;
+
+    /** Needs no shutdown: a thread ends one second after its last check. */
+    private final Executor threads =
+            new ThreadPoolExecutor(
+                    0,
+                    MAX_CHECKS,
+                    1,
+                    TimeUnit.SECONDS,
+                    new SynchronousQueue<>(),
+                    ConnectionCheck::newThread);
+
+    private final @Nullable SslBundles bundles;
+
+    ConnectionCheck(@Nullable SslBundles bundles) {
+        this.bundles = bundles;
+    }
+
+    /**
+     * Starts a check, and returns at once.
+     *
+     * @param seen how the client failed. If it is {@code TLS}, the check includes a handshake
+     * @return how the check failed, or empty if it could connect. Never completes exceptionally
+     */
+    CompletableFuture<Optional<ConnectionFailure>> start(Target address, ConnectionFailure seen) {
+        try {
+            return CompletableFuture.supplyAsync(() -> check(address, seen), threads)
+                    .exceptionally(e -> Optional.of(seen));
+        } catch (RejectedExecutionException | OutOfMemoryError noThread) {
+            return CompletableFuture.completedFuture(Optional.of(seen));
+        }
+    }
+
+    private Optional<ConnectionFailure> check(Target address, ConnectionFailure seen) {
+        if (seen == ConnectionFailure.TLS) {
+            return anyHandshakeSucceeds(address) ? Optional.empty() : Optional.of(seen);
+        }
+        try (Socket socket = new Socket()) {
+            connect(socket, address);
+            return Optional.empty();
+        } catch (IOException e) {
+            return ClientExceptions.failureOf(e);
+        }
+    }
+
+    /**
+     * It is not known what the client trusts, so this tries each SSL bundle and the JVM's default.
+     */
+    private boolean anyHandshakeSucceeds(Target address) {
+        if (bundles != null) {
+            for (String name : bundles.getBundleNames()) {
+                if (handshakeSucceeds(address, bundles.getBundle(name).createSslContext())) {
+                    return true;
+                }
+            }
+        }
+        try {
+            return handshakeSucceeds(address, SSLContext.getDefault());
+        } catch (NoSuchAlgorithmException e) {
+            return false;
+        }
+    }
+
+    private static boolean handshakeSucceeds(Target address, SSLContext context) {
+        try (Socket socket = new Socket()) {
+            connect(socket, address);
+            socket.setSoTimeout(HANDSHAKE_MILLIS);
+            try (SSLSocket tls =
+                    (SSLSocket)
+                            context.getSocketFactory()
+                                    .createSocket(socket, address.host(), address.port(), true)) {
+                SSLParameters parameters = tls.getSSLParameters();
+                parameters.setEndpointIdentificationAlgorithm("HTTPS");
+                tls.setSSLParameters(parameters);
+                tls.startHandshake();
+                return true;
+            }
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private static void connect(Socket socket, Target address) throws IOException {
+        socket.connect(new InetSocketAddress(address.host(), address.port()), CONNECT_MILLIS);
+    }
+
+    private static Thread newThread(Runnable work) {
+        Thread thread = new Thread(work, "gossip-connection-check");
+        thread.setDaemon(true);
+        return thread;
+    }
+}

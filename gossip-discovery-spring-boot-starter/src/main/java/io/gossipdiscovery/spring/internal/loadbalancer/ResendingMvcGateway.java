@@ -1,0 +1,109 @@
+package io.gossipdiscovery.spring.internal.loadbalancer;
+
+import io.gossipdiscovery.model.Subscription;
+import io.gossipdiscovery.spring.internal.loadbalancer.GatewayAttempts.First;
+
+import jakarta.servlet.ServletInputStream;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.ServletRequestWrapper;
+import jakarta.servlet.http.HttpServletRequest;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
+import org.springframework.cloud.gateway.server.mvc.common.MvcUtils;
+import org.springframework.cloud.gateway.server.mvc.handler.ProxyExchange;
+import org.springframework.http.HttpHeaders;
+import org.springframework.web.servlet.function.ServerResponse;
+
+import java.io.IOException;
+import java.net.URI;
+
+/**
+ * Gives Spring Cloud Gateway on WebMVC a second attempt for safe requests without a body. Wraps the
+ * part that sends the request, which runs after all filters.
+ */
+public final class ResendingMvcGateway implements ProxyExchange {
+    private final ProxyExchange sender;
+    private final CallOutcomes outcomes;
+
+    public ResendingMvcGateway(ProxyExchange sender, CallOutcomes outcomes) {
+        this.sender = sender;
+        this.outcomes = outcomes;
+    }
+
+    @Override
+    public ServerResponse exchange(Request request) {
+        URI url = request.getUri();
+        if (url == null
+                || !Resender.isSafe(request.getMethod().name())
+                || mayHaveBody(request.getServerRequest().servletRequest())) {
+            return sender.exchange(request);
+        }
+        First first = GatewayAttempts.first(request.getServerRequest().attributes(), url);
+        try {
+            return sender.exchange(request);
+        } catch (RuntimeException e) {
+            if (first == null || !first.mayGoElsewhere(e, request.getHeaders())) {
+                throw e;
+            }
+            // The load balancer's filter would give the first instance the outcome of the second.
+            first.markAsReported();
+            outcomes.report(first.instance(), first.request(), e);
+        }
+        return resend(request, url, first);
+    }
+
+    private ServerResponse resend(Request request, URI firstUrl, First first) {
+        ServiceInstance next = first.next(chooseAgain(first));
+        URI url = GatewayAttempts.urlAt(next, firstUrl);
+        MvcUtils.setRequestUrl(request.getServerRequest(), url);
+        RequestBuilder second =
+                sender.request(request.getServerRequest())
+                        .method(request.getMethod())
+                        .uri(url)
+                        .headers(request.getHeaders());
+        request.getResponseConsumers().forEach(second::responseConsumer);
+        try {
+            ServerResponse response = sender.exchange(second.build());
+            outcomes.report(next, first.request(), null);
+            return response;
+        } catch (RuntimeException e) {
+            outcomes.report(next, first.request(), e);
+            throw e;
+        }
+    }
+
+    private @Nullable ServiceInstance chooseAgain(First first) {
+        LoadBalancerClient balancer =
+                first.loadBalancers().getInstance(first.service(), LoadBalancerClient.class);
+        Subscription avoided = outcomes.avoidInSecondAttempt(first.instance());
+        try {
+            return balancer == null ? null : balancer.choose(first.service(), first.request());
+        } finally {
+            avoided.close();
+        }
+    }
+
+    /** A body is a stream, of which the first attempt may use up a part. */
+    private static boolean mayHaveBody(HttpServletRequest request) {
+        try {
+            ServletInputStream body = request.getInputStream();
+            if (body.isFinished()) {
+                return false;
+            }
+            // Some servers report the end only after a read. Then the headers tell, unless a
+            // filter has replaced the body, or HTTP/2 sends one without announcing it.
+            ServletRequest original = request;
+            while (original instanceof ServletRequestWrapper wrapper) {
+                original = wrapper.getRequest();
+            }
+            return body != original.getInputStream()
+                    || !original.getProtocol().startsWith("HTTP/1")
+                    || original.getContentLengthLong() > 0
+                    || request.getHeader(HttpHeaders.TRANSFER_ENCODING) != null;
+        } catch (IOException | IllegalStateException e) {
+            return true;
+        }
+    }
+}

@@ -1,0 +1,35 @@
+package io.gossipdiscovery.spring.internal.loadbalancer;
+
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.reactive.LoadBalancerClientRequestTransformer;
+import org.springframework.cloud.client.loadbalancer.reactive.ReactiveLoadBalancer;
+import org.springframework.cloud.client.loadbalancer.reactive.ReactorLoadBalancerExchangeFilterFunction;
+import org.springframework.web.reactive.function.BodyInserters;
+import org.springframework.web.reactive.function.client.ClientRequest;
+import org.springframework.web.reactive.function.client.ClientResponse;
+import org.springframework.web.reactive.function.client.ExchangeFunction;
+
+import reactor.core.publisher.Mono;
+
+import java.util.List;
+
+/** Gives {@code WebClient} the second attempt of the {@link Resender}. */
+public final class ResendingWebClientFilter extends ReactorLoadBalancerExchangeFilterFunction {
+    private final Resender resender;
+
+    public ResendingWebClientFilter(
+            ReactiveLoadBalancer.Factory<ServiceInstance> loadBalancers,
+            List<LoadBalancerClientRequestTransformer> transformers,
+            Resender resender) {
+        super(loadBalancers, transformers);
+        this.resender = resender;
+    }
+
+    @Override
+    public Mono<ClientResponse> filter(ClientRequest request, ExchangeFunction next) {
+        // A body may be a stream that can be read only once.
+        boolean mayRepeat =
+                Resender.isSafe(request.method().name()) && request.body() == BodyInserters.empty();
+        return resender.send(mayRepeat, Mono.defer(() -> super.filter(request, next)));
+    }
+}

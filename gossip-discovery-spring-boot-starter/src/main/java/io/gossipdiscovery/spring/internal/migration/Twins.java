@@ -1,0 +1,50 @@
+package io.gossipdiscovery.spring.internal.migration;
+
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.routing.Route;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.ServiceInstance;
+
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * Finds gossip's entry for an instance of another registry: the one with the same {@link GossipId},
+ * or else with the same address. Knows the entries that the route leaves out, too. Immutable.
+ */
+final class Twins {
+    final Route route;
+    private final Map<String, CatalogEntry> byId = new HashMap<>();
+    private final Map<String, CatalogEntry> byAddress = new HashMap<>();
+
+    Twins(Route route) {
+        this.route = route;
+        route.entries().forEach(this::add);
+        route.leftOut().keySet().forEach(this::add);
+    }
+
+    private void add(CatalogEntry entry) {
+        String id = GossipId.of(entry.instance());
+        if (id != null) {
+            byId.putIfAbsent(id, entry);
+        }
+        byAddress.putIfAbsent(address(entry.instance().host(), entry.instance().port()), entry);
+    }
+
+    /** Copies of one checkpoint have the same id, so the address decides among equal ids. */
+    @Nullable CatalogEntry of(ServiceInstance their) {
+        String id = GossipId.of(their);
+        CatalogEntry atAddress = byAddress.get(address(their.getHost(), their.getPort()));
+        return id == null || atAddress != null && id.equals(GossipId.of(atAddress.instance()))
+                ? atAddress
+                : byId.getOrDefault(id, atAddress);
+    }
+
+    private static String address(@Nullable String host, int port) {
+        return String.valueOf(host).replace("[", "").replace("]", "").toLowerCase(Locale.ROOT)
+                + ":"
+                + port;
+    }
+}

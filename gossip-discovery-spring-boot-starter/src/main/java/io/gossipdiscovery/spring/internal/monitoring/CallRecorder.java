@@ -1,0 +1,46 @@
+package io.gossipdiscovery.spring.internal.monitoring;
+
+import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
+import io.gossipdiscovery.spring.internal.monitoring.CalledServices.Found;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.CompletionContext;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerLifecycle;
+import org.springframework.cloud.client.loadbalancer.Request;
+import org.springframework.cloud.client.loadbalancer.Response;
+
+import java.time.Instant;
+
+/** Tells {@link CalledServices} about the calls of the load balancer of one service. */
+public final class CallRecorder implements LoadBalancerLifecycle<Object, Object, ServiceInstance> {
+    private final String service;
+    private final CalledServices called;
+
+    public CallRecorder(String service, CalledServices called) {
+        this.service = service;
+        this.called = called;
+    }
+
+    @Override
+    public void onStart(Request<Object> request) {}
+
+    @Override
+    public void onStartRequest(
+            Request<Object> request, @Nullable Response<ServiceInstance> chosen) {
+        ServiceInstance instance = chosen == null ? null : chosen.getServer();
+        if (instance != null) {
+            boolean isOurs = instance instanceof GossipServiceInstance;
+            called.add(service, isOurs ? Found.BY_GOSSIP : Found.IN_OTHER_REGISTRY, Instant.now());
+        }
+    }
+
+    @Override
+    public void onComplete(CompletionContext<Object, ServiceInstance, Object> outcome) {
+        Response<ServiceInstance> chosen = outcome.getLoadBalancerResponse();
+        if (outcome.status() == CompletionContext.Status.DISCARD
+                && (chosen == null || chosen.getServer() == null)) {
+            called.add(service, Found.NOWHERE, Instant.now());
+        }
+    }
+}

@@ -1,0 +1,72 @@
+package io.gossipdiscovery.spring.internal.monitoring;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The services that this application has tried to call in the last hour, and for which gossip had
+ * no instance at the last try. Thread-safe.
+ */
+public final class CalledServices {
+    /** Maximum number of names. At the limit, the one that was not tried for longest is dropped. */
+    static final int MAX_NAMES = 100;
+
+    /** Longer names are cut. A gateway may take a name from the request that it gets. */
+    static final int MAX_NAME_LENGTH = 100;
+
+    private static final Duration REMEMBERED = Duration.ofHours(1);
+
+    private final Map<String, Tries> tries = new ConcurrentHashMap<>();
+
+    /** Where the load balancer found an instance. */
+    public enum Found {
+        BY_GOSSIP,
+        IN_OTHER_REGISTRY,
+        NOWHERE
+    }
+
+    /** The tries from {@code first} to {@code last}, which all had the same result. */
+    public record Tries(String service, Found found, Instant first, Instant last) {}
+
+    /** Records one try. Takes no lock if gossip had an instance. */
+    public void add(String service, Found found, Instant now) {
+        if (found == Found.BY_GOSSIP && tries.isEmpty()) {
+            return;
+        }
+        String name = service.substring(0, Math.min(service.length(), MAX_NAME_LENGTH));
+        String key = name.toLowerCase(Locale.ROOT);
+        Tries last = tries.get(key);
+        if (found == Found.BY_GOSSIP) {
+            if (last != null) {
+                tries.remove(key);
+            }
+        } else if (last == null || last.found != found || !isRemembered(last, now)) {
+            put(key, new Tries(name, found, now, now));
+        } else if (now.isAfter(last.last.plusSeconds(1))) {
+            put(key, new Tries(name, found, last.first, now));
+        }
+    }
+
+    /** Returns the latest tries for each name. */
+    public List<Tries> list(Instant now) {
+        return tries.values().stream().filter(it -> isRemembered(it, now)).toList();
+    }
+
+    private synchronized void put(String key, Tries latest) {
+        if (tries.size() >= MAX_NAMES && !tries.containsKey(key)) {
+            tries.entrySet().stream()
+                    .min(Comparator.comparing(it -> it.getValue().last))
+                    .ifPresent(oldest -> tries.remove(oldest.getKey()));
+        }
+        tries.put(key, latest);
+    }
+
+    private static boolean isRemembered(Tries tries, Instant now) {
+        return tries.last.isAfter(now.minus(REMEMBERED));
+    }
+}

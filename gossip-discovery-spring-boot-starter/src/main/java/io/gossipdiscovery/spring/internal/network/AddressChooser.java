@@ -1,0 +1,97 @@
+package io.gossipdiscovery.spring.internal.network;
+
+import io.gossipdiscovery.internal.seeds.Seeds;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.spring.internal.settings.InvalidGossipPropertyException;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.cloud.commons.util.InetUtils;
+import org.springframework.cloud.commons.util.InetUtilsProperties;
+
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Chooses the address to advertise if this node listens on all interfaces.
+ *
+ * <p>The route to the first seed shows which interface leads to other nodes. If there is no such
+ * route, or if {@code spring.cloud.inetutils} selects interfaces or networks, Spring Cloud's {@link
+ * InetUtils} chooses the address.
+ */
+final class AddressChooser {
+    private static final Logger log = LoggerFactory.getLogger(AddressChooser.class);
+
+    private final InetUtilsProperties inetUtils;
+
+    AddressChooser(InetUtilsProperties inetUtils) {
+        this.inetUtils = inetUtils;
+    }
+
+    /**
+     * Chooses the address that other nodes use to reach this node when it listens on all network
+     * interfaces.
+     *
+     * @param bound wildcard address that the node listens on; determines whether IPv6 can be used
+     * @throws InvalidGossipPropertyException if this machine has no address except loopback
+     */
+    Address choose(Address bound, List<String> seeds) {
+        Optional<Address> route =
+                seeds.stream()
+                        .findFirst()
+                        .filter(seed -> !isConfigured())
+                        .flatMap(AddressChooser::sourceTowards)
+                        .filter(address -> !address.isLoopback() && !address.isWildcard())
+                        .filter(address -> address.isV4() || !bound.isV4());
+        Address chosen = route.orElseGet(this::firstAddress);
+        log.info(
+                "Other nodes reach this one at {} ({}). Set gossip.discovery.advertise.address to use"
+                        + " another address.",
+                chosen.host(),
+                route.isPresent() ? "route to seed " + seeds.get(0) : "spring.cloud.inetutils");
+        return chosen;
+    }
+
+    private boolean isConfigured() {
+        return inetUtils.isUseOnlySiteLocalInterfaces()
+                || !inetUtils.getIgnoredInterfaces().isEmpty()
+                || !inetUtils.getPreferredNetworks().isEmpty();
+    }
+
+    /**
+     * Returns the local source address of the route to the seed, or empty if there is no route.
+     * Connecting a UDP socket sends no packet.
+     */
+    private static Optional<Address> sourceTowards(String seed) {
+        try (DatagramSocket socket = new DatagramSocket()) {
+            Address address = Seeds.parse(seed).resolve().get(0);
+            socket.connect(new InetSocketAddress(address.inet(), address.port()));
+            return Optional.of(Address.of(socket.getLocalAddress(), 1));
+        } catch (IOException | RuntimeException e) {
+            log.debug("Found no route to seed {}", seed, e);
+            return Optional.empty();
+        }
+    }
+
+    private Address firstAddress() {
+        try (InetUtils utils = new InetUtils(inetUtils)) {
+            return usable(utils.findFirstNonLoopbackAddress());
+        }
+    }
+
+    static Address usable(@Nullable InetAddress first) {
+        if (first == null || first.isLoopbackAddress()) {
+            throw new InvalidGossipPropertyException(
+                    BindMapping.ADVERTISE_ADDRESS,
+                    "is not set, and spring.cloud.inetutils finds no address of this machine"
+                            + " except loopback",
+                    "Set it to the IP address at which other nodes reach this one.");
+        }
+        return Address.of(first, 1);
+    }
+}

@@ -1,0 +1,209 @@
+package io.gossipdiscovery.spring.internal.network;
+
+import static io.gossipdiscovery.spring.internal.settings.InvalidGossipPropertyException.checked;
+
+import io.gossipdiscovery.config.BindConfig;
+import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.config.SecurityMode;
+import io.gossipdiscovery.internal.encryption.EncryptionKey;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.internal.settings.InvalidGossipPropertyException;
+
+import org.springframework.cloud.commons.util.InetUtilsProperties;
+import org.springframework.util.StringUtils;
+
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Determines where this node listens and which address other nodes use, from the settings {@code
+ * bind} and {@code advertise}.
+ */
+public final class BindMapping {
+    /** First port that a node tries if {@code bind.port} is not set. */
+    public static final int FIRST_PORT = 7946;
+
+    /** Last port that a node tries if {@code bind.port} is not set. */
+    public static final int LAST_PORT = 7955;
+
+    static final String BIND_ADDRESS = "gossip.discovery.bind.address";
+    static final String ADVERTISE_ADDRESS = "gossip.discovery.advertise.address";
+
+    private final GossipDiscoveryProperties properties;
+    private final Address bound;
+
+    private BindMapping(GossipDiscoveryProperties properties) {
+        this.properties = properties;
+        this.bound = bound(properties);
+    }
+
+    /**
+     * Returns the IP address set in {@code bind.address}. The port of the result has no meaning.
+     *
+     * @throws InvalidGossipPropertyException if the setting is not an IP address
+     */
+    public static Address bound(GossipDiscoveryProperties properties) {
+        return literal(BIND_ADDRESS, properties.bind().address());
+    }
+
+    /**
+     * Determines the addresses and ports that the node listens on and advertises to other nodes.
+     *
+     * @throws InvalidGossipPropertyException if other nodes could not reach this one, or if this
+     *     node could not reach its seeds
+     */
+    public static BindConfig toConfig(
+            GossipDiscoveryProperties properties,
+            List<String> seeds,
+            InetUtilsProperties inetUtils) {
+        return new BindMapping(properties).toConfig(seeds, inetUtils);
+    }
+
+    private BindConfig toConfig(List<String> seeds, InetUtilsProperties inetUtils) {
+        requireUsable(BIND_ADDRESS, bound);
+        Address advertised = advertised(seeds, inetUtils);
+        requireReachable(advertised, literals(seeds), seeds.size());
+        Integer port = properties.bind().port();
+        int advertisedPort = properties.advertise().port();
+        boolean isAdvertisedPort = advertisedPort >= 0 && advertisedPort <= 65535;
+        return checked(
+                isAdvertisedPort ? "gossip.discovery.bind.port" : "gossip.discovery.advertise.port",
+                () ->
+                        GossipConfig.lan()
+                                .bind()
+                                .withAddress(bound.host())
+                                .withPorts(
+                                        port != null ? port : FIRST_PORT,
+                                        port != null ? port : LAST_PORT)
+                                .withAdvertisedAddress(
+                                        advertised.equals(bound) ? "" : advertised.host())
+                                .withAdvertisedPort(advertisedPort));
+    }
+
+    private Address advertised(List<String> seeds, InetUtilsProperties inetUtils) {
+        String set = properties.advertise().address();
+        if (!StringUtils.hasText(set)) {
+            return bound.isWildcard() ? new AddressChooser(inetUtils).choose(bound, seeds) : bound;
+        }
+        Address advertised = literal(ADVERTISE_ADDRESS, set);
+        if (advertised.isWildcard()) {
+            throw new InvalidGossipPropertyException(
+                    ADVERTISE_ADDRESS,
+                    "is " + advertised.host() + ", which is not the address of one machine",
+                    "Set it to the IP address at which other nodes reach this one, or remove it.");
+        }
+        requireUsable(ADVERTISE_ADDRESS, advertised);
+        if (!isReachableFromHere(advertised)) {
+            throw new InvalidGossipPropertyException(
+                    ADVERTISE_ADDRESS,
+                    "is " + advertised.host() + ", but " + BIND_ADDRESS + " is " + bound.host(),
+                    "Use IPv4 for both or IPv6 for both, or set gossip.discovery.bind.address to"
+                            + " '::' to listen on both.");
+        }
+        return advertised;
+    }
+
+    private void requireUsable(String property, Address address) {
+        if (address.inet().isMulticastAddress()) {
+            throw new InvalidGossipPropertyException(
+                    property,
+                    "is " + address.host() + ", a multicast address",
+                    "Set it to an IP address of this machine, or remove it.");
+        }
+        GossipDiscoveryProperties.Security security = properties.security();
+        if (!address.isLoopback() && !security.hasKey() && security.mode() != SecurityMode.NONE) {
+            throw new InvalidGossipPropertyException(
+                    property,
+                    "is "
+                            + address.host()
+                            + ", which other machines can reach, but there is no key to encrypt"
+                            + " packets",
+                    withoutKey(property));
+        }
+    }
+
+    /** Returns the suggested fixes for a missing encryption key. */
+    private static String withoutKey(String property) {
+        return """
+                Do one of these:
+                - Encrypt packets: set gossip.discovery.security.key to the same key in all \
+                applications. %s
+                - Stay on this machine: remove %s.
+                - Send packets without encryption: set gossip.discovery.security.mode to 'none'. \
+                Everybody who reaches the port can then redirect calls."""
+                .formatted(EncryptionKey.HOW_TO_CREATE, property);
+    }
+
+    /**
+     * Throws if this node cannot exchange packets with any seed. Examples are an IPv4 node with
+     * IPv6 seeds, or a node on loopback with seeds on other machines.
+     *
+     * @param literals the seeds that are given as IP addresses
+     * @param seeds total number of seeds
+     */
+    private void requireReachable(Address advertised, List<Address> literals, int seeds) {
+        if (literals.isEmpty() || literals.size() < seeds) {
+            return;
+        }
+        if (literals.stream().noneMatch(this::isReachableFromHere)) {
+            throw new InvalidGossipPropertyException(
+                    "gossip.discovery.seeds",
+                    "cannot be reached from " + BIND_ADDRESS + " " + bound.host() + ": " + literals,
+                    "Use IPv4 for both or IPv6 for both.");
+        }
+        if (advertised.isLoopback() && literals.stream().noneMatch(BindMapping::isThisMachine)) {
+            throw new InvalidGossipPropertyException(
+                    bound.isLoopback() ? BIND_ADDRESS : ADVERTISE_ADDRESS,
+                    "is "
+                            + advertised.host()
+                            + ", which only this machine can reach, but all gossip.discovery.seeds"
+                            + " are on other machines: "
+                            + literals,
+                    "Set it to an address that the seeds can reach, and set"
+                            + " gossip.discovery.security.key.");
+        }
+    }
+
+    /** Returns whether the bound socket supports the address's IP version (IPv4 or IPv6). */
+    private boolean isReachableFromHere(Address address) {
+        boolean isDualStack = bound.isWildcard() && !bound.isV4();
+        return isDualStack || address.isV4() == bound.isV4();
+    }
+
+    /** Returns whether a network interface of this machine has the IP address. */
+    public static boolean isThisMachine(Address address) {
+        try {
+            return address.isLoopback()
+                    || NetworkInterface.getByInetAddress(address.inet()) != null;
+        } catch (SocketException e) {
+            return false;
+        }
+    }
+
+    private static List<Address> literals(List<String> seeds) {
+        List<Address> literals = new ArrayList<>();
+        for (String seed : seeds) {
+            try {
+                literals.add(Address.parse(seed));
+            } catch (IllegalArgumentException e) {
+                // the seed is a host name or a file, not an IP address
+            }
+        }
+        return literals;
+    }
+
+    private static Address literal(String property, String value) {
+        try {
+            return Address.of(value.trim(), 1);
+        } catch (IllegalArgumentException e) {
+            throw new InvalidGossipPropertyException(
+                    property,
+                    "is '" + value + "', which is not an IP address",
+                    "Write an IPv4 or IPv6 address such as 127.0.0.1. Host names are not"
+                            + " supported.");
+        }
+    }
+}

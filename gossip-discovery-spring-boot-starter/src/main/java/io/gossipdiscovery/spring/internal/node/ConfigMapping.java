@@ -1,0 +1,196 @@
+package io.gossipdiscovery.spring.internal.node;
+
+import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.PREFIX;
+import static io.gossipdiscovery.spring.internal.settings.InvalidGossipPropertyException.checked;
+
+import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.seeds.Seeds;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.NodeMetadata;
+import io.gossipdiscovery.spring.internal.network.BindMapping;
+import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.Preset;
+import io.gossipdiscovery.spring.internal.settings.InvalidGossipPropertyException;
+import io.gossipdiscovery.spring.internal.settings.RegistrationProperties;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.commons.util.InetUtilsProperties;
+import org.springframework.util.StringUtils;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Builds the configuration of the node from the application's settings, and checks them. */
+public final class ConfigMapping {
+    /** Prefix of a seed without a port, {@code dns:name}. All nodes must then use the same port. */
+    private static final String DNS = "dns:";
+
+    private ConfigMapping() {}
+
+    /**
+     * Converts the Spring properties to the configuration of a node. Uses the defaults of {@code
+     * spring.cloud.inetutils}, the settings for choosing a network interface.
+     */
+    public static GossipConfig toConfig(GossipDiscoveryProperties properties) {
+        return toConfig(properties, new InetUtilsProperties());
+    }
+
+    /**
+     * Validates the Spring properties and converts them to the configuration of a node.
+     *
+     * @throws InvalidGossipPropertyException if a setting is invalid
+     */
+    public static GossipConfig toConfig(
+            GossipDiscoveryProperties properties, InetUtilsProperties inetUtils) {
+        requireNotNegative(PREFIX + ".join.timeout", properties.join().waitingTime());
+        requireNotNegative(PREFIX + ".shutdown.drain", properties.shutdown().drain());
+        requireNotNegative(PREFIX + ".shutdown.grace", properties.shutdown().grace());
+        requireNotNegative(
+                PREFIX + ".load-balancer.ejection-time", properties.loadBalancer().ejectionTime());
+        requireUsable(properties.registration());
+        GossipConfig preset =
+                preset(properties.preset(), BindMapping.bound(properties).isLoopback());
+        List<String> seeds = seeds(properties);
+        GossipConfig config =
+                checked(PREFIX + ".cluster", () -> preset.cluster(properties.cluster()))
+                        .seeds(seeds)
+                        .bind(BindMapping.toConfig(properties, seeds, inetUtils))
+                        .labels(labels(properties))
+                        .security(SecurityMapping.toConfig(properties.security()));
+        config = TimingMapping.probe(properties.probe(), config);
+        config = TimingMapping.suspicion(properties.suspicion(), config);
+        config = TimingMapping.dissemination(properties.dissemination(), config);
+        config = TimingMapping.sync(properties.sync(), config);
+        SecurityMapping.requireValidKeys(config);
+        return config;
+    }
+
+    /** Converts only the settings that a {@code NodeReader} needs: cluster, seeds and keys. */
+    public static GossipConfig toReaderConfig(GossipDiscoveryProperties properties) {
+        GossipConfig config =
+                checked(
+                                PREFIX + ".cluster",
+                                () -> GossipConfig.local().cluster(properties.cluster()))
+                        .seeds(seeds(properties))
+                        .security(SecurityMapping.toConfig(properties.security()));
+        SecurityMapping.requireValidKeys(config);
+        return config;
+    }
+
+    private static GossipConfig preset(Preset preset, boolean isLoopback) {
+        return switch (preset) {
+            case AUTO -> isLoopback ? GossipConfig.local() : GossipConfig.lan();
+            case LOCAL -> GossipConfig.local();
+            case LAN -> GossipConfig.lan();
+        };
+    }
+
+    private static List<String> seeds(GossipDiscoveryProperties properties) {
+        List<String> given = properties.seeds();
+        if (given == null) {
+            return defaultSeeds(properties);
+        }
+        List<String> seeds = new ArrayList<>();
+        for (int i = 0; i < given.size(); i++) {
+            seeds.add(seed(PREFIX + ".seeds[" + i + "]", given.get(i), properties));
+        }
+        return seeds;
+    }
+
+    /**
+     * Returns one loopback seed for each port from 7946 to 7955, so that applications on this
+     * machine find each other. Returns none if this node does not listen on loopback.
+     */
+    private static List<String> defaultSeeds(GossipDiscoveryProperties properties) {
+        Address bound = BindMapping.bound(properties);
+        if (!bound.isLoopback()) {
+            return List.of();
+        }
+        Address usual = Address.of(bound.isV4() ? "127.0.0.1" : "::1", 1);
+        return Stream.of(bound, usual)
+                .distinct()
+                .flatMap(
+                        host ->
+                                IntStream.rangeClosed(BindMapping.FIRST_PORT, BindMapping.LAST_PORT)
+                                        .mapToObj(port -> host.withPort(port).toString()))
+                .toList();
+    }
+
+    private static String seed(
+            String property, @Nullable String given, GossipDiscoveryProperties properties) {
+        String text = given == null ? "" : given.trim();
+        String seed =
+                text.startsWith(DNS)
+                        ? text.substring(DNS.length()) + ":" + ownPort(property, properties)
+                        : text;
+        try {
+            Seeds.parse(seed);
+            return seed;
+        } catch (IllegalArgumentException e) {
+            throw new InvalidGossipPropertyException(
+                    property,
+                    "is '" + text + "', which is not of the form host:port",
+                    "Write a host name or IP address and a port, such as 10.0.0.8:7946 or"
+                            + " [fd00::8]:7946. Other forms are dns:name for all addresses of a"
+                            + " name, srv:name for DNS SRV records, and file:path for a file with"
+                            + " one seed per line.");
+        }
+    }
+
+    /**
+     * Returns this node's advertised or configured port, for use with a {@code dns:name} seed. Such
+     * a seed has no port, so all nodes are assumed to use the same one.
+     */
+    private static int ownPort(String property, GossipDiscoveryProperties properties) {
+        Integer bound = properties.bind().port();
+        int advertised = properties.advertise().port();
+        int port = advertised != 0 ? advertised : bound != null ? bound : BindMapping.FIRST_PORT;
+        if (port == 0) {
+            throw new InvalidGossipPropertyException(
+                    property,
+                    "names no port, and gossip.discovery.bind.port is 0, a random port",
+                    "Write the seed as host:port, or set gossip.discovery.bind.port to the port that"
+                            + " all nodes use.");
+        }
+        return port;
+    }
+
+    private static Map<String, String> labels(GossipDiscoveryProperties properties) {
+        Map<String, String> labels = new TreeMap<>();
+        label(labels, NodeMetadata.REGION, properties.region());
+        label(labels, NodeMetadata.ZONE, properties.zone());
+        return labels;
+    }
+
+    /** Validates the region or zone setting and adds it to the node's labels, unless blank. */
+    private static void label(Map<String, String> labels, String name, @Nullable String value) {
+        if (StringUtils.hasText(value)) {
+            Map<String, String> label = Map.of(name, value);
+            labels.putAll(checked(PREFIX + "." + name, () -> NodeMetadata.first(label).labels()));
+        }
+    }
+
+    private static void requireNotNegative(String property, Duration duration) {
+        if (duration.isNegative()) {
+            throw new InvalidGossipPropertyException(
+                    property,
+                    "is " + duration + ", but must not be negative",
+                    "Write a duration such as 500ms, or 0s for none.");
+        }
+    }
+
+    private static void requireUsable(RegistrationProperties registration) {
+        Integer port = registration.port();
+        if (port != null && (port < 1 || port > 65535)) {
+            throw new InvalidGossipPropertyException(
+                    PREFIX + ".registration.port",
+                    "is " + port + ", which is not a port",
+                    "Write the port at which callers reach this application, 1 to 65535.");
+        }
+    }
+}

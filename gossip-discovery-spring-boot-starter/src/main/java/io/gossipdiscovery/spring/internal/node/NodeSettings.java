@@ -1,0 +1,43 @@
+package io.gossipdiscovery.spring.internal.node;
+
+import io.gossipdiscovery.config.BindConfig;
+import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
+
+import org.springframework.cloud.commons.util.InetUtilsProperties;
+import org.springframework.core.env.Environment;
+
+/**
+ * Makes the node's configuration from the application's settings, and chooses its addresses again
+ * for each later start. A process that is restored from a checkpoint may run on another machine.
+ */
+public final class NodeSettings {
+    private final Environment environment;
+    private final InetUtilsProperties inetUtils;
+    private volatile boolean isUsed;
+    private volatile boolean hasStarted;
+
+    public NodeSettings(Environment environment, InetUtilsProperties inetUtils) {
+        this.environment = environment;
+        this.inetUtils = inetUtils;
+    }
+
+    /** Returns the configuration for the first start. Not called if the application has its own. */
+    public GossipConfig first(GossipDiscoveryProperties properties) {
+        isUsed = true;
+        return ConfigMapping.toConfig(properties, inetUtils);
+    }
+
+    /** Returns the configuration for the next start. */
+    public GossipConfig next(GossipConfig first) {
+        boolean isAgain = hasStarted;
+        hasStarted = true;
+        if (!isUsed || !isAgain) {
+            return first;
+        }
+        GossipConfig now =
+                ConfigMapping.toConfig(GossipDiscoveryProperties.current(environment), inetUtils);
+        BindConfig ports = first.bind(); // may be a random port, if the usual ones are taken
+        return now.bind(now.bind().withPorts(ports.firstPort(), ports.lastPort()));
+    }
+}

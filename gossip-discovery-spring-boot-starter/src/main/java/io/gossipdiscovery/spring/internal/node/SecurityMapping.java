@@ -1,0 +1,65 @@
+package io.gossipdiscovery.spring.internal.node;
+
+import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.PREFIX;
+
+import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.config.SecurityConfig;
+import io.gossipdiscovery.internal.encryption.KeySource;
+import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.internal.settings.InvalidGossipPropertyException;
+
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Maps and validates the encryption settings. Error messages never contain a configured key. */
+final class SecurityMapping {
+    /** A placeholder that Spring has left in a value, because it found no such property. */
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([\\w.-]+)}");
+
+    private SecurityMapping() {}
+
+    static SecurityConfig toConfig(GossipDiscoveryProperties.Security set) {
+        String keyFile = set.keyFile() == null ? "" : set.keyFile();
+        set.key().forEach(key -> requireResolved("security.key", key));
+        requireResolved("security.key-file", keyFile);
+        return explained(
+                "security",
+                () ->
+                        GossipConfig.lan()
+                                .security()
+                                .withMode(set.mode())
+                                .withKeys(set.key())
+                                .withKeyFile(keyFile));
+    }
+
+    /** Reads the keys, so that the application does not start with an invalid one. */
+    static void requireValidKeys(GossipConfig config) {
+        boolean isFile = !config.security().keyFile().isBlank();
+        explained(isFile ? "security.key-file" : "security.key", new KeySource(config)::read);
+    }
+
+    private static void requireResolved(String property, String value) {
+        Matcher placeholder = PLACEHOLDER.matcher(value);
+        if (placeholder.find()) {
+            String name = placeholder.group(1);
+            throw new InvalidGossipPropertyException(
+                    PREFIX + "." + property,
+                    "refers to ${" + name + "}, but " + name + " is not set",
+                    "Set "
+                            + name
+                            + " as in the other applications of the cluster. With another key, this"
+                            + " application cannot join them.");
+        }
+    }
+
+    /** Runs {@code creation}. If it rejects a value, throws an error that names the property. */
+    private static <T> T explained(String property, Supplier<T> creation) {
+        try {
+            return creation.get();
+        } catch (IllegalArgumentException e) {
+            throw new InvalidGossipPropertyException(
+                    PREFIX + "." + property, "is invalid", String.valueOf(e.getMessage()));
+        }
+    }
+}

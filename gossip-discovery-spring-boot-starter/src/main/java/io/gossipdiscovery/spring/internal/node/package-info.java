@@ -1,0 +1,5 @@
+/** Starts and stops the node, and builds its configuration. */
+@NullMarked
+package io.gossipdiscovery.spring.internal.node;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,156 @@
+package io.gossipdiscovery.spring.internal.registration;
+
+import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.PREFIX;
+import static io.gossipdiscovery.spring.internal.settings.InvalidGossipPropertyException.checked;
+
+import io.gossipdiscovery.internal.common.UrlParts;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.spring.internal.network.BindMapping;
+import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.internal.settings.InvalidGossipPropertyException;
+import io.gossipdiscovery.spring.internal.settings.RegistrationProperties.Scheme;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.env.Environment;
+import org.springframework.util.StringUtils;
+
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Builds this application's service {@link Instance} from its properties. */
+final class ApplicationInstance {
+    private static final String NAME = "spring.application.name";
+    private static final String SERVICE_NAME = PREFIX + ".service-name";
+    private static final String HOST = PREFIX + ".registration.host";
+
+    /** Metadata key that Spring Cloud LoadBalancer reads to prefer instances of its own zone. */
+    private static final String ZONE = "zone";
+
+    private static final String REGION = "region";
+
+    private ApplicationInstance() {}
+
+    /**
+     * Creates the service instance that this application registers.
+     *
+     * @param node the address at which other nodes reach this one
+     * @param suffix makes the id unique, unless {@code instance-id} is set
+     * @throws InvalidGossipPropertyException if the service name or the host is not valid in a URL
+     */
+    static Instance create(
+            GossipDiscoveryProperties properties,
+            Environment environment,
+            Address node,
+            WebServer server,
+            String suffix) {
+        String service = serviceName(properties, environment);
+        String id =
+                StringUtils.hasText(properties.instanceId())
+                        ? properties.instanceId()
+                        : service + "-" + suffix;
+        Integer port = properties.registration().port();
+        Instance instance =
+                checked(
+                        PREFIX + ".instance-id",
+                        () ->
+                                Instance.of(
+                                        service,
+                                        id,
+                                        host(properties, node, server),
+                                        port == null ? server.port() : port));
+        return checked(
+                PREFIX + ".metadata",
+                () ->
+                        instance.withStatus(InstanceStatus.STARTING)
+                                .withSecure(isSecure(properties, server))
+                                .withVersion(
+                                        environment.getProperty("spring.application.version", ""))
+                                .withMetadata(metadata(properties, properties.metadata())));
+    }
+
+    /** Adds region and zone of this application to the metadata of one of its instances. */
+    static SortedMap<String, String> metadata(
+            GossipDiscoveryProperties properties, Map<String, String> given) {
+        SortedMap<String, String> metadata = new TreeMap<>(given);
+        if (StringUtils.hasText(properties.region())) {
+            metadata.putIfAbsent(REGION, properties.region());
+        }
+        if (StringUtils.hasText(properties.zone())) {
+            metadata.putIfAbsent(ZONE, properties.zone());
+        }
+        return metadata;
+    }
+
+    /**
+     * Checks that callers can use the name as the host of a URI, and returns it.
+     *
+     * @param property the setting that supplied the name, for the error message
+     * @throws InvalidGossipPropertyException if the name is missing or is not a valid host
+     */
+    static String requireHost(String property, @Nullable String name) {
+        if (name == null || !UrlParts.isServiceName(name)) {
+            throw notAHost(property, name);
+        }
+        return name;
+    }
+
+    private static InvalidGossipPropertyException notAHost(String property, @Nullable String name) {
+        return new InvalidGossipPropertyException(
+                property,
+                StringUtils.hasText(name)
+                        ? "is '" + name + "', which callers cannot use as the host in http://host/"
+                        : "is not set",
+                "Use letters, digits, '-' and '.'. The first and the last character must be a"
+                        + " letter or a digit, and a letter must follow the last '.'.");
+    }
+
+    private static String serviceName(
+            GossipDiscoveryProperties properties, Environment environment) {
+        if (StringUtils.hasText(properties.serviceName())) {
+            return requireHost(SERVICE_NAME, properties.serviceName());
+        }
+        String name = environment.getProperty(NAME);
+        if (!StringUtils.hasText(name)) {
+            throw new InvalidGossipPropertyException(
+                    NAME,
+                    "is not set, so callers could not find this application",
+                    "Set it. If this application only calls others, set "
+                            + PREFIX
+                            + ".registration.enabled to false.");
+        }
+        return requireHost(NAME, name);
+    }
+
+    private static String host(
+            GossipDiscoveryProperties properties, Address node, WebServer server) {
+        String given = properties.registration().host();
+        if (!StringUtils.hasText(given)) {
+            Address own = server.address();
+            return own != null && isReachable(own, node) ? own.host() : node.host();
+        }
+        String host = given.indexOf(':') >= 0 ? given.replaceFirst("^\\[(.*)]$", "$1") : given;
+        if (!UrlParts.isHost(host)) {
+            throw notAHost(HOST, given);
+        }
+        return host;
+    }
+
+    /**
+     * Returns whether other nodes can use the address that a server listens on. They cannot if it
+     * is loopback and the node's is not, or if they reach this machine through a NAT.
+     */
+    static boolean isReachable(Address server, Address node) {
+        return node.isLoopback()
+                || !server.isLoopback()
+                        && !server.inet().isLinkLocalAddress()
+                        && BindMapping.isThisMachine(node);
+    }
+
+    private static boolean isSecure(GossipDiscoveryProperties properties, WebServer server) {
+        Scheme given = properties.registration().scheme();
+        return given == null ? server.isSecure() : given == Scheme.HTTPS;
+    }
+}

@@ -1,0 +1,283 @@
+package io.gossipdiscovery.spring.internal.registration;
+
+import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.PREFIX;
+
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.internal.settings.InvalidGossipPropertyException;
+import io.gossipdiscovery.spring.registration.GossipRegistration;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
+import org.springframework.cloud.client.discovery.event.InstancePreRegisteredEvent;
+import org.springframework.cloud.client.discovery.event.InstanceRegisteredEvent;
+import org.springframework.cloud.client.serviceregistry.AutoServiceRegistration;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.core.Ordered;
+import org.springframework.util.StringUtils;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Registers this application after its web server has started. Callers see it as {@code STARTING}
+ * until it is ready, then as {@code UP}.
+ *
+ * <p>At shutdown this is the first to stop: callers see {@code DRAINING} while the web server still
+ * answers. Spring Cloud's {@code AbstractAutoServiceRegistration} deregisters too late for that.
+ */
+public final class GossipAutoServiceRegistration
+        implements AutoServiceRegistration,
+                SmartLifecycle,
+                Ordered,
+                ApplicationListener<AvailabilityChangeEvent<ReadinessState>> {
+    private static final Logger log = LoggerFactory.getLogger(GossipAutoServiceRegistration.class);
+
+    private final ApplicationContext context;
+    private final GossipDiscoveryProperties properties;
+    private final GossipServiceRegistry registry;
+    private final GossipRegistration main;
+    private final OwnInstance own;
+
+    private List<GossipRegistration> registrations = List.of();
+    private InstanceStatus readiness = InstanceStatus.STARTING;
+    private InstanceStatus health = InstanceStatus.UP;
+    private boolean running;
+    private boolean hasStarted;
+
+    /**
+     * Creates the bean that registers this application once its web server has started.
+     *
+     * @param main registration of the application itself; its port defaults to the web server's
+     */
+    public GossipAutoServiceRegistration(
+            ApplicationContext context,
+            GossipDiscoveryProperties properties,
+            GossipServiceRegistry registry,
+            GossipRegistration main,
+            OwnInstance own) {
+        this.context = context;
+        this.properties = properties;
+        this.registry = registry;
+        this.main = main;
+        this.own = own;
+    }
+
+    @Override
+    public void start() {
+        if (isRunning()) {
+            return;
+        }
+        own.serversStarted();
+        List<GossipRegistration> created = createRegistrations();
+        for (GossipRegistration registration : created) {
+            context.publishEvent(new InstancePreRegisteredEvent(this, registration));
+        }
+        register(created);
+        context.publishEvent(new InstanceRegisteredEvent<>(this, properties));
+    }
+
+    @Override
+    public synchronized void stop() {
+        if (running) {
+            running = false;
+            if (status() == InstanceStatus.UP) {
+                publish(InstanceStatus.DRAINING);
+            }
+            registrations.forEach(registry::drain);
+        }
+    }
+
+    @Override
+    public synchronized boolean isRunning() {
+        return running;
+    }
+
+    /**
+     * Maps Spring's readiness state to the instance status. At startup, also waits until other
+     * nodes know that the application is ready, because a deployment may stop the old instance as
+     * soon as this one is ready.
+     */
+    @Override
+    public void onApplicationEvent(AvailabilityChangeEvent<ReadinessState> event) {
+        if (event.getSource() instanceof ApplicationContext source && source != context) {
+            return; // Child contexts publish their events here too.
+        }
+        boolean isReady = event.getState() == ReadinessState.ACCEPTING_TRAFFIC;
+        if (!isReady && isContextClosing()) {
+            stop();
+            return;
+        }
+        InstanceStatus before =
+                setReadiness(isReady ? InstanceStatus.UP : InstanceStatus.OUT_OF_SERVICE);
+        if (isReady && before == InstanceStatus.STARTING) {
+            registry.awaitVisible();
+        }
+    }
+
+    /**
+     * Returns whether the caller is closing an application context. Spring Boot then reports that
+     * the application refuses traffic, although its web server still answers. The event looks like
+     * one from the application, and the context is not marked as closed yet.
+     */
+    private static boolean isContextClosing() {
+        return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                .walk(
+                        frames ->
+                                frames.anyMatch(
+                                        frame ->
+                                                frame.getMethodName().equals("doClose")
+                                                        && ApplicationContext.class
+                                                                .isAssignableFrom(
+                                                                        frame
+                                                                                .getDeclaringClass())));
+    }
+
+    /** Runs first, so peers learn that this instance is ready before its readiness probe passes. */
+    @Override
+    public int getOrder() {
+        return HIGHEST_PRECEDENCE;
+    }
+
+    /** Updates the readiness status and returns its previous value. */
+    private synchronized InstanceStatus setReadiness(InstanceStatus now) {
+        InstanceStatus before = readiness;
+        readiness = now;
+        statusChanged();
+        return before;
+    }
+
+    /**
+     * Sets the result of the health check. It becomes the registered status once the application is
+     * ready.
+     */
+    public synchronized void setHealth(InstanceStatus health) {
+        this.health = health;
+        statusChanged();
+    }
+
+    /**
+     * Registers what the settings say now. If they are invalid, logs that and keeps the former
+     * registration.
+     */
+    synchronized void refresh() {
+        if (!running) {
+            return;
+        }
+        Instance before = main.instance();
+        Map<String, String> described = own.described();
+        try {
+            GossipDiscoveryProperties now =
+                    GossipDiscoveryProperties.current(context.getEnvironment());
+            List<GossipRegistration> created = describe(now);
+            created.forEach(this::prepare);
+            registry.replace(registrations, created);
+            registry.moveOverride(before.key(), main.instance().key());
+            registrations = created;
+            if (!main.instance().equals(before)) {
+                registry.update(main);
+                log.info("Registered {} again, with the changed settings", main);
+            }
+        } catch (RuntimeException e) {
+            own.undo(main, before, described);
+            log.warn(
+                    "The registration stays as it was, because the changed settings cannot be used: {}",
+                    e.getMessage());
+        }
+    }
+
+    /** Sets the status of this application's instances, as an operator does. */
+    synchronized void setStatus(String status) {
+        if (running) {
+            registrations.forEach(registration -> registry.setStatus(registration, status));
+        }
+    }
+
+    /** Removes this application's instances, and none of other contexts that share the node. */
+    synchronized void deregister() {
+        registrations.forEach(registry::deregister);
+    }
+
+    private synchronized List<GossipRegistration> createRegistrations() {
+        Instance.Key before = main.instance().key();
+        List<GossipRegistration> created =
+                describe(
+                        hasStarted
+                                ? GossipDiscoveryProperties.current(context.getEnvironment())
+                                : properties);
+        hasStarted = true;
+        registry.moveOverride(before, main.instance().key());
+        return created;
+    }
+
+    private List<GossipRegistration> describe(GossipDiscoveryProperties settings) {
+        Instance instance = own.describe(main, settings);
+        List<GossipRegistration> created = new ArrayList<>();
+        if (instance.port() > 0) {
+            created.add(main);
+        }
+        created.addAll(AdditionalServices.create(settings, instance));
+        own.apply(main, instance);
+        return created;
+    }
+
+    private void prepare(GossipRegistration registration) {
+        registration.change(instance -> instance.withStatus(status()));
+        registry.forbiddenHost(registration.instance())
+                .ifPresent(GossipAutoServiceRegistration::refuse);
+    }
+
+    private synchronized void register(List<GossipRegistration> created) {
+        created.forEach(this::prepare);
+        try {
+            registry.replace(registrations, created);
+        } catch (IllegalArgumentException e) {
+            throw new InvalidGossipPropertyException(
+                    PREFIX + ".services",
+                    "cannot be registered: " + e.getMessage(),
+                    "Register fewer services or less metadata.");
+        }
+        registrations = created;
+        running = true;
+        if (created.isEmpty()) {
+            log.info(
+                    "Registered no service, because the port of the web server is unknown. Set"
+                            + " {}.registration.port to register this application.",
+                    PREFIX);
+        } else {
+            log.info("Registered {}", StringUtils.collectionToDelimitedString(created, ", "));
+        }
+    }
+
+    private static void refuse(String reason) {
+        throw new InvalidGossipPropertyException(
+                PREFIX + ".registration",
+                "would be ignored by all other nodes: " + reason,
+                "Set "
+                        + PREFIX
+                        + ".registration.host, or that metadata, to an address that other machines can reach. Or remove the setting.");
+    }
+
+    private void statusChanged() {
+        if (running) {
+            publish(status());
+        }
+    }
+
+    private void publish(InstanceStatus status) {
+        for (GossipRegistration registration : registrations) {
+            registration.change(instance -> instance.withStatus(status));
+            registry.update(registration);
+        }
+    }
+
+    private InstanceStatus status() {
+        return readiness == InstanceStatus.UP ? health : readiness;
+    }
+}

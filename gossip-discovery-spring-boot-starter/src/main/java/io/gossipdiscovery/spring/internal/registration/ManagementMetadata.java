@@ -1,0 +1,64 @@
+package io.gossipdiscovery.spring.internal.registration;
+
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Instance;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.env.Environment;
+
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Adds metadata with the location of the actuator, which Spring Boot Admin reads. */
+final class ManagementMetadata {
+    private static final String PORT = "management.port";
+    private static final String CONTEXT_PATH = "management.context-path";
+    private static final String SCHEME = "management.scheme";
+
+    private ManagementMetadata() {}
+
+    /**
+     * Adds the actuator's port, path, scheme and address, if it has web endpoints.
+     *
+     * @param separate the actuator's own server, or null if it has none
+     * @param node the address of this node
+     */
+    static Instance addTo(
+            Instance instance,
+            Environment environment,
+            WebServer main,
+            @Nullable WebServer separate,
+            Address node) {
+        String endpoints =
+                environment.getProperty("management.endpoints.web.base-path", "/actuator");
+        Map<String, String> metadata = new TreeMap<>(instance.metadata());
+        if (separate != null) {
+            metadata.putIfAbsent(PORT, String.valueOf(separate.port()));
+            metadata.putIfAbsent(
+                    CONTEXT_PATH,
+                    environment.getProperty("management.server.base-path", "") + endpoints);
+            metadata.putIfAbsent(SCHEME, separate.isSecure() ? "https" : "http");
+            Address address = separate.address();
+            if (address != null && ApplicationInstance.isReachable(address, node)) {
+                metadata.putIfAbsent(Instance.MANAGEMENT_ADDRESS, address.host());
+            }
+        } else if (main.containerPath() != null && instance.port() > 0) {
+            metadata.putIfAbsent(PORT, String.valueOf(instance.port()));
+            metadata.putIfAbsent(
+                    CONTEXT_PATH, main.containerPath() + dispatcherPath(environment) + endpoints);
+        } else if (environment.containsProperty("local.management.port") && main.port() > 0) {
+            metadata.putIfAbsent(PORT, String.valueOf(main.port()));
+            metadata.putIfAbsent(
+                    CONTEXT_PATH,
+                    environment.getProperty("server.servlet.context-path", "")
+                            + dispatcherPath(environment)
+                            + endpoints);
+        }
+        return instance.withMetadata(metadata);
+    }
+
+    private static String dispatcherPath(Environment environment) {
+        return environment.getProperty("spring.mvc.servlet.path", "")
+                + environment.getProperty("spring.webflux.base-path", "");
+    }
+}

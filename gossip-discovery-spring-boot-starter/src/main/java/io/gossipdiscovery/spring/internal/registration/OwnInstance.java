@@ -1,0 +1,183 @@
+package io.gossipdiscovery.spring.internal.registration;
+
+import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.PREFIX;
+
+import io.gossipdiscovery.config.BindConfig;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.node.GossipNode;
+import io.gossipdiscovery.spring.registration.GossipRegistration;
+import io.gossipdiscovery.spring.registration.RegistrationCustomizer;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.event.ContextRefreshedEvent;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Supplier;
+
+/**
+ * Describes this application as an instance, from its settings and its running web servers. Keeps
+ * what the application itself has put into the metadata. Thread-safe.
+ */
+public final class OwnInstance implements ApplicationListener<ContextRefreshedEvent> {
+    private static final Logger log = LoggerFactory.getLogger(OwnInstance.class);
+
+    private final ApplicationContext context;
+    private final GossipNode node;
+    private final Supplier<List<RegistrationCustomizer>> customizers;
+    private volatile @Nullable ApplicationContext management;
+    private WebServer server = new WebServer(0, null, false, null);
+    private @Nullable WebServer managementServer;
+    private String suffix = randomSuffix();
+    private @Nullable String lastHost;
+
+    /** Whether the registration comes from the settings, not from a bean of the application. */
+    private boolean isFromSettings;
+
+    /** The instance of such a bean, as it was before the first start. */
+    private @Nullable Instance given;
+
+    /** The metadata of the last description. Differences from it come from the application. */
+    private Map<String, String> described = Map.of();
+
+    public OwnInstance(
+            ApplicationContext context,
+            GossipNode node,
+            Supplier<List<RegistrationCustomizer>> customizers) {
+        this.context = context;
+        this.node = node;
+        this.customizers = customizers;
+    }
+
+    /** Creates the registration from the settings, before the web server has started. */
+    public GossipRegistration createRegistration(GossipDiscoveryProperties properties) {
+        Instance instance = fromSettings(properties, WebServer.expected(context));
+        synchronized (this) {
+            isFromSettings = true;
+            described = instance.metadata();
+        }
+        return new GossipRegistration(instance);
+    }
+
+    /** Remembers the child context in which Spring Boot runs the actuator's own server. */
+    @Override
+    public void onApplicationEvent(ContextRefreshedEvent event) {
+        ApplicationContext child = event.getApplicationContext();
+        if (child.getParent() == context
+                && (context.getId() + ":management").equals(child.getId())) {
+            management = child;
+        }
+    }
+
+    /**
+     * Asks the web servers where they listen. On another machine than at the last start, the
+     * instance also gets a new id.
+     */
+    synchronized void serversStarted() {
+        ApplicationContext child = management;
+        server = WebServer.running(context, "local.server.port");
+        managementServer = child == null ? null : WebServer.running(child, "local.management.port");
+        String host = nodeAddress().host();
+        suffix = lastHost == null || lastHost.equals(host) ? suffix : randomSuffix();
+        lastHost = host;
+    }
+
+    /** Returns the instance as the settings describe it. Its port is 0 if it has none. */
+    synchronized Instance describe(GossipRegistration main, GossipDiscoveryProperties properties) {
+        Instance instance;
+        if (isFromSettings) {
+            instance = fromSettings(properties, server);
+        } else {
+            if (given == null) {
+                given = main.instance();
+                described = given.metadata();
+            }
+            instance = given.port() > 0 ? given : given.withPort(server.port());
+        }
+        instance =
+                ManagementMetadata.addTo(
+                        instance,
+                        context.getEnvironment(),
+                        server,
+                        managementServer,
+                        nodeAddress());
+        for (RegistrationCustomizer customizer : customizers.get()) {
+            instance = customizer.customize(instance);
+        }
+        warnIfUnreachable(instance);
+        return instance;
+    }
+
+    /** Puts a description into the registration, and repeats the application's changes in it. */
+    synchronized void apply(GossipRegistration main, Instance description) {
+        main.change(
+                current -> {
+                    Map<String, String> metadata = new TreeMap<>(description.metadata());
+                    described.keySet().stream()
+                            .filter(key -> !current.metadata().containsKey(key))
+                            .forEach(metadata::remove);
+                    current.metadata()
+                            .forEach(
+                                    (key, value) -> {
+                                        if (!value.equals(described.get(key))) {
+                                            metadata.put(key, value);
+                                        }
+                                    });
+                    return description.withStatus(current.status()).withMetadata(metadata);
+                });
+        described = description.metadata();
+    }
+
+    /** Returns the metadata of the last description, for {@link #undo}. */
+    synchronized Map<String, String> described() {
+        return described;
+    }
+
+    /** Takes back an {@link #apply} whose result could not be registered. */
+    synchronized void undo(
+            GossipRegistration main, Instance before, Map<String, String> described) {
+        main.update(before);
+        this.described = described;
+    }
+
+    private Instance fromSettings(GossipDiscoveryProperties properties, WebServer server) {
+        return ApplicationInstance.create(
+                properties, context.getEnvironment(), nodeAddress(), server, suffix);
+    }
+
+    private Address nodeAddress() {
+        BindConfig bind = node.config().bind();
+        String host =
+                bind.advertisedAddress().isEmpty() ? bind.address() : bind.advertisedAddress();
+        return node.running().map(it -> it.self().address()).orElseGet(() -> Address.of(host, 1));
+    }
+
+    private void warnIfUnreachable(Instance instance) {
+        Address own = server.address();
+        Address self = nodeAddress();
+        if (own != null
+                && own.isLoopback()
+                && !self.isLoopback()
+                && instance.host().equals(self.host())) {
+            log.warn(
+                    "The web server listens on {} only, but other applications will call {}. Remove"
+                            + " server.address, unless a proxy forwards these calls. If nobody calls"
+                            + " this application, set {}.registration.enabled to false.",
+                    own.host(),
+                    instance.host(),
+                    PREFIX);
+        }
+    }
+
+    static String randomSuffix() {
+        return UUID.randomUUID().toString().substring(0, 8);
+    }
+}

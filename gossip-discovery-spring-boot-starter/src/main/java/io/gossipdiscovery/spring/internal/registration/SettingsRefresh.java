@@ -1,0 +1,68 @@
+package io.gossipdiscovery.spring.internal.registration;
+
+import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.PREFIX;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
+import org.springframework.context.ApplicationListener;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Registers the application again after {@code /actuator/refresh} has changed its settings. Warns
+ * of changed settings that take effect only at the next start.
+ */
+public final class SettingsRefresh implements ApplicationListener<EnvironmentChangeEvent> {
+    private static final ConfigurationPropertyName OURS = ConfigurationPropertyName.of(PREFIX);
+
+    private static final List<ConfigurationPropertyName> APPLIED =
+            Stream.of(
+                            "metadata",
+                            "zone",
+                            "region",
+                            "service-name",
+                            "instance-id",
+                            "services",
+                            "registration.host",
+                            "registration.port",
+                            "registration.scheme")
+                    .map(name -> ConfigurationPropertyName.of(PREFIX + "." + name))
+                    .toList();
+
+    private static final Logger log = LoggerFactory.getLogger(SettingsRefresh.class);
+
+    private final @Nullable GossipAutoServiceRegistration registration;
+
+    /**
+     * Creates the listener of one context.
+     *
+     * @param registration null if the application does not register itself
+     */
+    public SettingsRefresh(@Nullable GossipAutoServiceRegistration registration) {
+        this.registration = registration;
+    }
+
+    @Override
+    public void onApplicationEvent(EnvironmentChangeEvent event) {
+        if (registration != null) {
+            registration.refresh(); // whatever has changed: a value may have a placeholder
+        }
+        List<String> ignored =
+                event.getKeys().stream().filter(SettingsRefresh::needsRestart).sorted().toList();
+        if (!ignored.isEmpty()) {
+            log.warn(
+                    "These changed settings take effect only when the application starts again: {}",
+                    ignored);
+        }
+    }
+
+    private static boolean needsRestart(String key) {
+        ConfigurationPropertyName name = ConfigurationPropertyName.adapt(key, '.');
+        return OURS.isAncestorOf(name)
+                && APPLIED.stream().noneMatch(it -> it.equals(name) || it.isAncestorOf(name));
+    }
+}

@@ -1,0 +1,119 @@
+package io.gossipdiscovery.spring.internal.registration;
+
+import io.gossipdiscovery.model.Address;
+
+import jakarta.servlet.ServletContext;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.web.server.AbstractConfigurableWebServerFactory;
+import org.springframework.boot.web.server.Ssl;
+import org.springframework.boot.web.server.WebServerFactory;
+import org.springframework.context.ApplicationContext;
+import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
+
+import java.net.InetAddress;
+
+/**
+ * Where a web server listens.
+ *
+ * @param port 0 if it is not known
+ * @param address null if it listens on all addresses. Its port has no meaning
+ * @param containerPath the context path, if the application is a WAR in a servlet container
+ */
+record WebServer(
+        int port, @Nullable Address address, boolean isSecure, @Nullable String containerPath) {
+    private static final int DEFAULT_PORT = 8080;
+    private static final String SERVLET_CONTEXT = "servletContext";
+    private static final boolean HAS_FACTORIES =
+            ClassUtils.isPresent(
+                    "org.springframework.boot.web.server.AbstractConfigurableWebServerFactory",
+                    WebServer.class.getClassLoader());
+
+    /** Returns what the settings say about the server of a context that is still starting. */
+    static WebServer expected(ApplicationContext context) {
+        Environment environment = context.getEnvironment();
+        boolean isWeb =
+                context.containsLocalBean(SERVLET_CONTEXT)
+                        || HAS_FACTORIES && Embedded.isDefined(context);
+        int port = environment.getProperty("server.port", Integer.class, DEFAULT_PORT);
+        return configured(environment, isWeb ? Math.max(0, port) : 0);
+    }
+
+    /** Returns what {@code server.*} says about a server at this port. */
+    static WebServer configured(Environment environment, int port) {
+        Binder binder = Binder.get(environment);
+        boolean hasTls =
+                environment.getProperty("server.ssl.enabled", Boolean.class, true)
+                        && binder.bind("server.ssl", Bindable.mapOf(String.class, Object.class))
+                                .isBound();
+        InetAddress address = binder.bind("server.address", InetAddress.class).orElse(null);
+        return new WebServer(port, specific(address), hasTls, null);
+    }
+
+    /**
+     * Returns the server of a context that has started it.
+     *
+     * @param portProperty the property in which Spring Boot has stored the port
+     */
+    static WebServer running(ApplicationContext context, String portProperty) {
+        Environment environment = context.getEnvironment();
+        int port = environment.getProperty(portProperty, Integer.class, 0);
+        WebServer embedded = HAS_FACTORIES && port > 0 ? Embedded.find(context, port) : null;
+        if (embedded != null) {
+            return embedded;
+        }
+        String path = port == 0 ? containerPath(context) : null;
+        if (path == null) {
+            return configured(environment, port);
+        }
+        // A container does not tell its port. Other registries also take it from this setting.
+        int given = environment.getProperty("server.port", Integer.class, 0);
+        return new WebServer(Math.max(0, given), null, false, path);
+    }
+
+    private static @Nullable String containerPath(ApplicationContext context) {
+        return context.containsLocalBean(SERVLET_CONTEXT)
+                ? Container.pathOf(context.getBean(SERVLET_CONTEXT))
+                : null;
+    }
+
+    private static @Nullable Address specific(@Nullable InetAddress address) {
+        return address == null || address.isAnyLocalAddress() ? null : Address.of(address, 1);
+    }
+
+    /** Asks the factory of an embedded server, which also knows what code has changed. */
+    private static final class Embedded {
+        static boolean isDefined(ApplicationContext context) {
+            return context.getBeanNamesForType(WebServerFactory.class, false, false).length > 0;
+        }
+
+        static @Nullable WebServer find(ApplicationContext context, int port) {
+            return context
+                    .getBeansOfType(AbstractConfigurableWebServerFactory.class)
+                    .values()
+                    .stream()
+                    .findFirst()
+                    .map(
+                            factory ->
+                                    new WebServer(
+                                            port,
+                                            specific(factory.getAddress()),
+                                            Ssl.isEnabled(factory.getSsl()),
+                                            null))
+                    .orElse(null);
+        }
+    }
+
+    private static final class Container {
+        /** Returns null for the mock of a test, which has no server. */
+        static @Nullable String pathOf(Object bean) {
+            return bean instanceof ServletContext servlet
+                            && !"MockServletContext".equals(servlet.getServletContextName())
+                    ? servlet.getContextPath()
+                    : null;
+        }
+    }
+}

@@ -1,0 +1,109 @@
+package io.gossipdiscovery.spring.internal.settings;
+
+import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.PREFIX;
+
+import org.springframework.boot.EnvironmentPostProcessor;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.Ordered;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.MutablePropertySources;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.UUID;
+
+/**
+ * Keeps each test in its own cluster, so that tests do not join other applications. A test that has
+ * a cluster name configured keeps all its explicit settings.
+ */
+public final class TestIsolation implements EnvironmentPostProcessor, Ordered {
+    /** Property that Spring Boot sets in the environment of every {@code @SpringBootTest}. */
+    static final String SPRING_BOOT_TEST =
+            "org.springframework.boot.test.context.SpringBootTestContextBootstrapper";
+
+    private static final String CLUSTER = PREFIX + ".cluster";
+    private static final String SEEDS = PREFIX + ".seeds";
+    private static final String SERVICE_NAME = PREFIX + ".service-name";
+    private static final String BIND_PORT = PREFIX + ".bind.port";
+
+    @Override
+    public void postProcessEnvironment(
+            ConfigurableEnvironment environment, SpringApplication application) {
+        if (environment.getProperty(SPRING_BOOT_TEST, Boolean.class, false)) {
+            isolate(environment);
+        }
+    }
+
+    /**
+     * Does the same for a context that Spring's test support is starting on this thread without a
+     * {@code SpringApplication}, as {@code @SpringJUnitConfig} and the context runners do.
+     */
+    public static void isolateIfInTest(ConfigurableEnvironment environment) {
+        if (isInTest()) {
+            isolate(environment);
+        }
+    }
+
+    /** Returns whether Spring's test support has called the current code. */
+    public static boolean isInTest() {
+        return StackWalker.getInstance()
+                .walk(
+                        frames ->
+                                frames.map(StackWalker.StackFrame::getClassName)
+                                        .anyMatch(TestIsolation::isTestSupport));
+    }
+
+    private static boolean isTestSupport(String className) {
+        return className.startsWith("org.springframework.test.context.")
+                || className.startsWith("org.springframework.boot.test.context.");
+    }
+
+    /**
+     * Keeps a test from joining other clusters, by giving it a random cluster name and no seeds. A
+     * test that sets its own cluster name keeps its explicit settings.
+     */
+    public static void isolate(ConfigurableEnvironment environment) {
+        MutablePropertySources sources = environment.getPropertySources();
+        if (!isSet(environment, "spring.application.name") && !isSet(environment, SERVICE_NAME)) {
+            sources.addLast(
+                    new MapPropertySource(
+                            "gossipDiscoveryTestName", Map.of(SERVICE_NAME, "application")));
+        }
+        if (!isSet(environment, CLUSTER)) {
+            Map<String, Object> settings = onLoopback();
+            settings.put(CLUSTER, "test-" + UUID.randomUUID());
+            settings.put(SEEDS, "");
+            settings.put(PREFIX + ".join.required", false);
+            settings.put(PREFIX + ".join.timeout", "0s");
+            sources.addFirst(new MapPropertySource("gossipDiscoveryTestIsolation", settings));
+        } else if (!isSet(environment, SEEDS)) {
+            Map<String, Object> defaults = Map.of(SEEDS, "", BIND_PORT, 0);
+            sources.addLast(new MapPropertySource("gossipDiscoveryTestDefaults", defaults));
+        }
+    }
+
+    /** Returns settings for a node that other machines cannot reach, so it needs no key. */
+    public static Map<String, Object> onLoopback() {
+        Map<String, Object> settings = new HashMap<>();
+        settings.put(PREFIX + ".bind.address", "127.0.0.1");
+        settings.put(BIND_PORT, 0);
+        settings.put(PREFIX + ".advertise.address", "");
+        settings.put(PREFIX + ".advertise.port", 0);
+        settings.put(PREFIX + ".security.key", "");
+        settings.put(PREFIX + ".security.key-file", "");
+        return settings;
+    }
+
+    /** Runs after Spring Boot has read the configuration files. */
+    @Override
+    public int getOrder() {
+        return LOWEST_PRECEDENCE;
+    }
+
+    private static boolean isSet(ConfigurableEnvironment environment, String property) {
+        return Binder.get(environment).bind(property, Bindable.listOf(String.class)).isBound();
+    }
+}

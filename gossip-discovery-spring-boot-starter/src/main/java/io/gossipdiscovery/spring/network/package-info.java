@@ -1,5 +1,0 @@
-/** Determines where this node listens and which address other nodes use. */
-@NullMarked
-package io.gossipdiscovery.spring.network;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,76 @@
+package io.gossipdiscovery.spring.registration;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.AbstractMap;
+import java.util.AbstractSet;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.Set;
+
+/** The metadata of a registration as a map that writes through. Iterators see a snapshot. */
+final class LiveMetadata extends AbstractMap<String, String> {
+    private final GossipRegistration registration;
+
+    LiveMetadata(GossipRegistration registration) {
+        this.registration = registration;
+    }
+
+    @Override
+    public @Nullable String put(String key, @Nullable String value) {
+        return registration.setMetadata(key, value);
+    }
+
+    @Override
+    public Set<Entry<String, String>> entrySet() {
+        return new AbstractSet<>() {
+            @Override
+            public int size() {
+                return registration.metadataNow().size();
+            }
+
+            @Override
+            public Iterator<Entry<String, String>> iterator() {
+                return new Entries(registration.metadataNow());
+            }
+        };
+    }
+
+    private final class Entries implements Iterator<Entry<String, String>> {
+        private final Iterator<Entry<String, String>> snapshot;
+        private @Nullable String lastKey;
+
+        Entries(Map<String, String> metadata) {
+            snapshot = metadata.entrySet().iterator();
+        }
+
+        @Override
+        public boolean hasNext() {
+            return snapshot.hasNext();
+        }
+
+        @Override
+        public Entry<String, String> next() {
+            Entry<String, String> next = snapshot.next();
+            lastKey = next.getKey();
+            return new SimpleEntry<>(next) {
+                private static final long serialVersionUID = 1L;
+
+                @Override
+                public String setValue(String value) {
+                    put(getKey(), value);
+                    return super.setValue(value);
+                }
+            };
+        }
+
+        @Override
+        public void remove() {
+            if (lastKey == null) {
+                throw new IllegalStateException();
+            }
+            put(lastKey, null);
+            lastKey = null;
+        }
+    }
+}

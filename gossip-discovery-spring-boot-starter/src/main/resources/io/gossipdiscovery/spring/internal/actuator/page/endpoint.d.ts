@@ -1,0 +1,323 @@
+/*
+ * The JSON of the endpoint. Do not edit: EndpointTypesTest writes this file from the Java records,
+ * whose Javadoc explains the fields. A field that is null in Java is absent here.
+ */
+
+/** A time in ISO 8601, such as "2026-03-01T12:00:00.250Z". */
+export type Instant = string;
+
+export interface CallDescriptor {
+    failed: number;
+    last: Instant;
+    reason: string;
+}
+
+export type CallStatus =
+    | 'UP'
+    | 'STARTING'
+    | 'DRAINING'
+    | 'OUT_OF_SERVICE'
+    | 'UNKNOWN'
+    | 'EJECTED'
+    | 'FLAPPING'
+    | 'SUSPECT'
+    | 'FROZEN'
+    | 'DOWN'
+    | 'DEAD';
+
+export type Cause =
+    | 'DEREGISTERED'
+    | 'LEFT'
+    | 'DIED'
+    | 'REPLACED'
+    | 'UNKNOWN';
+
+export interface ClusterDescriptor {
+    time: Instant;
+    version: string;
+    cluster: string;
+    self: SelfDescriptor;
+    members?: MemberDescriptor[];
+    services?: Record<string, InstanceDescriptor[]>;
+    absent?: ServiceDescriptor[];
+    events?: EventDescriptor[];
+    counters?: Record<string, number>;
+    settings?: SettingsComparison;
+}
+
+export interface Detection {
+    preset?: string;
+    avoidedAfterMillis: number;
+    removedAfterMillis: number;
+}
+
+export interface DifferencesDescriptor {
+    name: string;
+    address: string;
+    time: Instant;
+    failure?: Failure;
+    total: number;
+    differences: DifferencesDescriptorDifference[];
+}
+
+export interface DifferencesDescriptorDifference {
+    name: string;
+    address: string;
+    here?: StateDescriptor;
+    there?: StateDescriptor;
+    since?: Instant;
+}
+
+export interface EjectionDescriptor {
+    since: Instant;
+    until: Instant;
+    failures: number;
+    reason: string;
+}
+
+export type Encryption =
+    | 'ON'
+    | 'OFF'
+    | 'UNPROTECTED';
+
+export interface EndDescriptor {
+    name: string;
+    node: string;
+    started: Instant;
+    at: Instant;
+    cause: Cause;
+    evidence?: FailureEvidence;
+}
+
+export interface EventDescriptor {
+    at: Instant;
+    kind: HistoryEntryKind;
+    member?: string;
+    address?: string;
+    service?: string;
+    version?: string;
+    previousVersion?: string;
+    evidence?: FailureEvidence;
+    millis?: number;
+    state?: InstanceStatus;
+    reason?: string;
+    published?: string;
+}
+
+export interface ExplanationDescriptor {
+    name: string;
+    address: string;
+    id?: string;
+    status?: MemberStatus;
+    started?: Instant;
+    since?: Instant;
+    lastReply?: Instant;
+    confirmations: number;
+    calls?: CallDescriptor;
+    ended?: EndDescriptor;
+    steps: StepDescriptor[];
+}
+
+export type ExplanationKind =
+    | 'FOUND'
+    | 'REPLY'
+    | 'NO_REPLY'
+    | 'SUSPECTED'
+    | 'DECLARED_DEAD'
+    | 'LEFT'
+    | 'REFUTED'
+    | 'RESTARTED';
+
+export type Failure =
+    | 'CONNECTION_REFUSED'
+    | 'NO_REPLY'
+    | 'INVALID';
+
+export type FailureEvidence =
+    | 'NO_REPLY'
+    | 'FROZEN'
+    | 'CONNECTION_REFUSED';
+
+export type HistoryEntryKind =
+    | 'STARTED'
+    | 'JOINED'
+    | 'RESTARTED'
+    | 'LEFT'
+    | 'SUSPECTED'
+    | 'DIED'
+    | 'RECOVERED'
+    | 'RETURNED'
+    | 'FLAPPING'
+    | 'STATUS'
+    | 'EJECTED'
+    | 'PUBLISHED'
+    | 'DISAGREED'
+    | 'AGREED'
+    | 'ISOLATED'
+    | 'RECONNECTED'
+    | 'PAUSED';
+
+export interface InstanceDescriptor {
+    id: string;
+    host: string;
+    port: number;
+    secure: boolean;
+    version: string;
+    metadata: Record<string, string>;
+    node: string;
+    state: CallStatus;
+    since?: Instant;
+    callable: boolean;
+    reason?: Reason;
+    override?: InstanceStatus;
+    ejection?: EjectionDescriptor;
+    ended?: EndDescriptor;
+}
+
+export type InstanceStatus =
+    | 'UP'
+    | 'STARTING'
+    | 'DRAINING'
+    | 'OUT_OF_SERVICE'
+    | 'DOWN'
+    | 'UNKNOWN';
+
+export interface MemberDescriptor {
+    name: string;
+    address: string;
+    id: string;
+    status: MemberStatus;
+    flapping: boolean;
+    started: Instant;
+    since?: Instant;
+    labels: Record<string, string>;
+    services: string[];
+    evidence?: FailureEvidence;
+    reporters?: number;
+    deadAt?: Instant;
+    agrees?: boolean;
+    disagreesSince?: Instant;
+}
+
+export type MemberStatus =
+    | 'ALIVE'
+    | 'SUSPECT'
+    | 'DEAD'
+    | 'LEFT';
+
+export interface Minutes {
+    localHealth: number[];
+    roundTripMicros: number[];
+    probes: number[];
+    retried: number[];
+    failed: number[];
+    bytes: number[];
+}
+
+export type Reason =
+    | 'FILTERED'
+    | 'NOT_UP'
+    | 'NO_PORT'
+    | 'FLAPPING'
+    | 'SUSPECT'
+    | 'DRAINING'
+    | 'CALL_FAILED'
+    | 'LOST'
+    | 'EJECTED';
+
+export interface RejectedSender {
+    from: string;
+    reason: string;
+    packets: number;
+    last: Instant;
+}
+
+export type ReplyPath =
+    | 'UDP'
+    | 'TCP'
+    | 'HELPER';
+
+export interface SeedDescriptor {
+    source: string;
+    addresses: string[];
+    failure?: string;
+}
+
+export interface SelfDescriptor {
+    name: string;
+    address: string;
+    id: string;
+    started: Instant;
+    localHealth: number;
+    failure?: string;
+    isolatedSince?: Instant;
+    lastReply?: Instant;
+    unreached: boolean;
+    unreachableInstances: string[];
+    encryption: Encryption;
+    detection: Detection;
+    seeds: SeedDescriptor[];
+    rejections: RejectedSender[];
+    minutes: Minutes;
+}
+
+export interface ServiceDescriptor {
+    name: string;
+    state: ServiceState;
+    since?: Instant;
+    failingSince?: Instant;
+    instances: InstanceDescriptor[];
+    ended: EndDescriptor[];
+    similar: string[];
+}
+
+export type ServiceState =
+    | 'CALLABLE'
+    | 'NO_REPLY'
+    | 'NOT_CALLABLE'
+    | 'NO_INSTANCE'
+    | 'OTHER_REGISTRY'
+    | 'UNKNOWN';
+
+export interface SettingsComparison {
+    members: string[];
+    missing: string[];
+    common: Record<string, string>;
+    differences: SettingsComparisonDifference[];
+}
+
+export interface SettingsComparisonDifference {
+    setting: string;
+    value: string;
+    common: string;
+    members: string[];
+}
+
+export interface StateDescriptor {
+    state: CallStatus;
+    version?: string;
+    revision?: number;
+}
+
+export interface StepDescriptor {
+    at: Instant;
+    kind: ExplanationKind;
+    text: string;
+    localHealth: number;
+    earlier: boolean;
+    millis?: number;
+    attempts?: number;
+    path?: ReplyPath;
+    helpers?: string[];
+    missingHelpers?: string[];
+    tcp?: TcpAnswer;
+    by?: string[];
+    evidence?: FailureEvidence;
+    reporters?: number;
+    deadAt?: Instant;
+}
+
+export type TcpAnswer =
+    | 'REFUSED'
+    | 'ACCEPTED'
+    | 'NO_ANSWER';

@@ -1,0 +1,54 @@
+/* Words for the services without a running instance. */
+
+import { clock, listOf } from './text.js';
+
+/** @import { AbsentService } from '../types.js' */
+
+/**
+ * Returns the shape of a service, and its state in a few words.
+ *
+ * @param {AbsentService} service
+ */
+export function absentState({ state, since }) {
+    if (state === 'OTHER_REGISTRY') {
+        return { shape: 'elsewhere', text: 'In another registry' };
+    }
+    const time = since ? ` since ${clock(since)}` : '';
+    return { shape: 'absent', text: state === 'UNKNOWN' ? 'No such service' : `No instance${time}` };
+}
+
+/**
+ * Explains why a service has no instance.
+ *
+ * @param {AbsentService} service
+ */
+export function absentReason({ ended: [last], similar, failingSince }) {
+    const calls = failingSince ? `Calls from this application have failed since ${clock(failingSince)}.` : '';
+    if (!last) {
+        const hint = similar.length ? `Similar: ${listOf(similar)}.` : 'Check the name, or start the service.';
+        return `No instance in the last hour. ${calls} ${hint}`;
+    }
+    const verb = {
+        DEREGISTERED: 'was deregistered',
+        LEFT: 'stopped',
+        DIED: 'died',
+        REPLACED: 'died',
+        UNKNOWN: 'was found missing',
+    }[last.cause];
+    return `Its last instance, ${last.name}, ${verb} at ${clock(Date.parse(last.at))}. ${calls}`.trim();
+}
+
+/**
+ * Returns the services whose names match all words of the query.
+ *
+ * @param {AbsentService[]} services
+ * @param {string} query
+ * @param {string[]} names of all services. A word that is one of them matches only that service
+ */
+export function searchAbsent(services, query, names) {
+    const words = query.toLowerCase().split(/\s+/).filter(Boolean);
+    const exact = new Set(names.map(name => name.toLowerCase()));
+    return services.filter(({ name }) =>
+        words.every(word => (exact.has(word) ? name.toLowerCase() === word : name.toLowerCase().includes(word))),
+    );
+}

@@ -1,0 +1,148 @@
+/* Describes who is affected by the state of an instance, and where to look. *Stars* mark bold text. */
+
+import { callable, hostOf } from './cluster.js';
+import { clockWithSeconds, countOf, listOf, numberWord } from './text.js';
+
+/** @import { CallDescriptor, SelfDescriptor } from '../endpoint.js' */
+/** @import { Cluster, Hint, Instance, Step, View } from '../types.js' */
+
+/**
+ * @param {Instance} it
+ * @param {Cluster} cluster
+ * @param {CallDescriptor | undefined} calls
+ */
+export function whoIsAffected(it, cluster, calls) {
+    if (!it.service) {
+        return 'It has no service, so nobody calls it.';
+    }
+    const all = cluster.instances.filter(other => other.service === it.service);
+    const nearby = all.filter(other => other.zone === it.zone);
+    const left = callable(nearby).length;
+    const where = it.zone ? ` in zone ${it.zone}` : '';
+    const texts = [
+        left === nearby.length
+            ? `Nobody: all ${countOf(left, 'instance')} of ${it.service}${where} can be called.`
+            : `${it.service} has ${left ? `${left} of ${nearby.length} instances` : 'no instance'} left${where}.`,
+    ];
+    if (left === 0) {
+        const elsewhere = callable(all).length;
+        texts.push(elsewhere ? `Calls go to ${elsewhere} in other zones.` : 'Calls to it fail.');
+    }
+    if (calls) {
+        const last = clockWithSeconds(Date.parse(calls.last));
+        texts.push(
+            calls.failed === 1
+                ? `One call from this application failed, at ${last}.`
+                : `${numberWord(calls.failed)} calls from this application failed, the last at ${last}.`,
+        );
+    }
+    return texts.join(' ');
+}
+
+/**
+ * Returns hints with a text. `isCause` marks what may be the cause. The other hints name what works.
+ *
+ * @param {Instance} it
+ * @param {View} view
+ * @param {Step[]} steps
+ * @returns {Hint[]}
+ */
+export function whereToLook(it, { cluster, report }, steps) {
+    const cause = { isCause: true, text: likelyCause(it, cluster) };
+    if (!['DEAD', 'SUSPECT', 'FROZEN'].includes(it.state)) {
+        return [cause];
+    }
+    return [cause, lookAtZone(it, cluster), lookAtThisNode(report.self, steps)].filter(hint => hint !== undefined);
+}
+
+/**
+ * @param {Instance} it
+ * @param {Cluster} cluster
+ */
+function likelyCause(it, cluster) {
+    /** @param {string} name */
+    const endpoint = name => pageOf(it)?.replace(/gossip$/, name) ?? `its endpoint ${name}`;
+    switch (it.state) {
+        case 'STARTING':
+            return `*The log of ${it.label}*, if it does not get ready.`;
+        case 'DRAINING':
+            return 'It stops as planned.';
+        case 'OUT_OF_SERVICE':
+            return `Somebody set this status. Cancel it with ${endpoint('serviceregistry')}.`;
+        case 'EJECTED':
+            return `*The web server at ${it.endpoint}*, or a firewall before it. The member itself replies.`;
+        case 'FLAPPING':
+            return `*The log of ${it.label}*: it crashes and restarts, or its network comes and goes.`;
+        case 'DOWN':
+            return `*The health of ${it.label}*: ${endpoint('health')}.`;
+        case 'UNKNOWN':
+            return `*The version of gossip-discovery* in ${it.label}: it is newer than this one.`;
+        default:
+            return causeOfNoReply(it, cluster);
+    }
+}
+
+/**
+ * @param {Instance} it
+ * @param {Cluster} cluster
+ */
+function causeOfNoReply({ label, node, member }, cluster) {
+    if (member.evidence === 'CONNECTION_REFUSED') {
+        return `*The log of ${label}* and the system log of its machine: was it killed, or out of memory?`;
+    }
+    if (member.evidence === 'FROZEN') {
+        return `*CPU and garbage collection of ${label}*. It accepts connections but is paused or overloaded.`;
+    }
+    const host = hostOf(node);
+    const doesHostReply = cluster.members.some(other => other.status === 'ALIVE' && hostOf(other.address) === host);
+    return doesHostReply
+        ? `*The process of ${label}*, or a firewall: other members on ${host} reply.`
+        : `*The machine ${host}* or its network. If only the process had ended, the machine would refuse connections.`;
+}
+
+/**
+ * @param {Instance} it
+ * @param {Cluster} cluster
+ * @returns {Hint | undefined}
+ */
+function lookAtZone({ zone, member }, cluster) {
+    const others = cluster.members.filter(other => other !== member && zone && other.labels.zone === zone);
+    const replying = others.filter(other => other.status === 'ALIVE').length;
+    if (!others.length) {
+        return undefined;
+    }
+    if (replying < others.length) {
+        const text = `In zone ${zone}, ${replying} of ${countOf(others.length, 'other member')} reply.`;
+        return { isCause: replying < others.length / 2, text };
+    }
+    const reply = replying === 1 ? 'member replies' : `${replying} members reply`;
+    return { text: `Zone ${zone} works: its other ${reply}.` };
+}
+
+/**
+ * @param {SelfDescriptor} self
+ * @param {Step[]} steps
+ * @returns {Hint}
+ */
+function lookAtThisNode(self, steps) {
+    const missingHelpers = new Set(steps.flatMap(step => step.missingHelpers ?? []));
+    if (missingHelpers.size > 1) {
+        const names = listOf([...missingHelpers]);
+        return { isCause: true, text: `*The network of this node*: ${names} did not answer it either.` };
+    }
+    return self.localHealth === 0 && !self.isolatedSince
+        ? { text: 'This node works: it gets replies from other members.' }
+        : { isCause: true, text: '*This node* itself: it was slow or got no replies.' };
+}
+
+/**
+ * Returns the address of the cluster page of another instance, if it announces one.
+ *
+ * @param {Instance} it
+ */
+export function pageOf({ host: ownHost, secure, metadata }) {
+    const host = metadata['management.address'] ?? ownHost;
+    const { 'management.port': port, 'management.context-path': path = '', 'management.scheme': scheme } = metadata;
+    const protocol = scheme ?? (secure ? 'https' : 'http');
+    return port && `${protocol}://${host.includes(':') ? `[${host}]` : host}:${port}${path}/gossip`;
+}

@@ -1,0 +1,197 @@
+/* Turns the JSON of the endpoint into what the sections of the page need. */
+
+import { STATES } from './states.js';
+import { SECOND, toTime } from './text.js';
+
+/** @import { EndDescriptor, InstanceDescriptor, MemberDescriptor } from '../endpoint.js' */
+/** @import { Cluster, Instance, Member, Report, Row } from '../types.js' */
+
+/** The services of a new member may not have arrived yet. If none arrive within this time, it has none. */
+const TIME_TO_ANNOUNCE = 10 * SECOND;
+
+/**
+ * Joins members and instances, and converts their times to numbers.
+ *
+ * @param {Report} report
+ * @returns {Cluster}
+ */
+export function readCluster(report) {
+    const members = report.members.filter(member => member.status !== 'LEFT').map(readMember);
+    const byAddress = new Map(members.map(member => [member.address, member]));
+    const memberAt = /** @param {string} address */ address => /** @type {Member} */ (byAddress.get(address));
+    const self = memberAt(report.self.address);
+    const live = members.filter(member => member.status !== 'DEAD');
+    const withoutServices = live.filter(member => !member.services.length);
+    const callers = withoutServices.filter(
+        member => Date.parse(report.time) - member.started > TIME_TO_ANNOUNCE,
+    );
+    const instances = [
+        ...Object.entries(report.services).flatMap(([service, list]) =>
+            list.map(it => readInstance(service, it, it.ended ? formerMember(it.ended) : memberAt(it.node))),
+        ),
+        ...callers.map(callerAsInstance),
+    ];
+    const services = Map.groupBy(instances, it => it.service);
+    services.forEach(all => {
+        markLatestVersion(all);
+        setLabels(all);
+    });
+    return {
+        name: report.cluster,
+        self,
+        members,
+        live,
+        hasNewcomers: callers.length < withoutServices.length, // so read the report again later
+        others: live.filter(member => member !== self),
+        instances,
+        services: Object.keys(report.services),
+        absent: report.absent.map(it => ({ ...it, since: toTime(it.since), failingSince: toTime(it.failingSince) })),
+        zones: [...new Set(instances.map(it => it.zone))].sort(),
+        isOnOneMachine: members.every(member => /^(127\.|\[::1\])/.test(member.address)),
+        events: report.events.map(event => ({ ...event, at: Date.parse(event.at) })),
+    };
+}
+
+/**
+ * @param {MemberDescriptor} member
+ * @returns {Member}
+ */
+function readMember(member) {
+    return {
+        ...member,
+        started: Date.parse(member.started),
+        since: toTime(member.since),
+        disagreesSince: toTime(member.disagreesSince),
+    };
+}
+
+/**
+ * Returns the member of a dead instance that is no longer in the list, because another process has its address.
+ *
+ * @param {EndDescriptor} ended
+ * @returns {Member}
+ */
+function formerMember({ name, node, started, at, cause, evidence }) {
+    return {
+        name,
+        address: node,
+        id: '',
+        status: 'DEAD',
+        flapping: false,
+        started: Date.parse(started),
+        since: Date.parse(at),
+        labels: {},
+        services: [],
+        evidence: cause === 'REPLACED' ? 'CONNECTION_REFUSED' : evidence, // in both cases its process has ended
+    };
+}
+
+/**
+ * @param {string} service
+ * @param {InstanceDescriptor} it
+ * @param {Member} member
+ * @returns {Instance}
+ */
+function readInstance(service, it, member) {
+    return {
+        ...it,
+        service,
+        member,
+        name: it.id.startsWith(service) ? it.id : `${service}/${it.id}`,
+        key: `${service}/${it.id}/${it.node}`, // unique in the cluster
+        endpoint: `${it.host.includes(':') ? `[${it.host}]` : it.host}:${it.port}`,
+        zone: member.labels.zone ?? it.metadata.zone ?? '',
+        region: member.labels.region ?? it.metadata.region ?? '',
+        started: member.started,
+        since: toTime(it.since),
+        isLatest: true, // until markLatestVersion has seen all instances
+        label: it.id, // until setLabels has seen all instances
+    };
+}
+
+/**
+ * A member without services only calls others. The page shows it like an instance.
+ *
+ * @param {Member} member
+ * @returns {Instance}
+ */
+function callerAsInstance(member) {
+    const { name, address, status, evidence, since } = member;
+    const suspectState = evidence === 'FROZEN' ? 'FROZEN' : 'SUSPECT';
+    const state = status === 'SUSPECT' ? suspectState : 'UP';
+    const nothingToCall = { port: 0, secure: false, version: '', metadata: {}, callable: false };
+    const instance = readInstance('', { ...nothingToCall, id: name, host: hostOf(address), node: address, state }, member);
+    return { ...instance, since };
+}
+
+/**
+ * Returns the IP address without port and brackets.
+ *
+ * @param {string} address
+ */
+export function hostOf(address) {
+    return address.slice(0, address.lastIndexOf(':')).replace(/[[\]]/g, '');
+}
+
+/**
+ * The version of the instance that started last is the latest one. So a rollback works, too.
+ *
+ * @param {Instance[]} instances
+ */
+function markLatestVersion(instances) {
+    const living = instances.filter(it => it.state !== 'DEAD');
+    const { version } = (living.length ? living : instances).reduce((a, b) => (b.started > a.started ? b : a));
+    instances.forEach(it => (it.isLatest = it.version === version));
+}
+
+/**
+ * The label is what people read. It is the service if that has only one instance with a generated id.
+ *
+ * @param {Instance[]} instances
+ */
+function setLabels([first, ...others]) {
+    const isGenerated = /^-[0-9a-f]{8}$/.test(first.name.slice(first.service.length));
+    first.label = isGenerated && !others.length ? first.service : first.name;
+    others.forEach(it => (it.label = it.name));
+}
+
+/**
+ * Returns [service, its instances] for each service.
+ *
+ * @param {Instance[]} instances
+ * @returns {Row[]}
+ */
+export function byService(instances) {
+    return [...Map.groupBy(instances.filter(it => it.service), it => it.service)];
+}
+
+/**
+ * Returns the instances that this application may call now.
+ *
+ * @param {Instance[]} instances
+ */
+export function callable(instances) {
+    return instances.filter(it => it.callable);
+}
+
+/**
+ * Returns how many instances are missing: those that were lost, less those that started since.
+ *
+ * @param {Instance[]} instances
+ */
+export function countMissing(instances) {
+    const lost = instances.filter(it => STATES[it.state].isLost);
+    const first = Math.min(...lost.map(it => it.since ?? 0));
+    const replaced = instances.filter(it => it.state === 'UP' && it.started > first).length;
+    return Math.max(0, lost.length - replaced);
+}
+
+/**
+ * Returns what people read as the name of a member.
+ *
+ * @param {Cluster} cluster
+ * @param {string} name
+ */
+export function labelOf(cluster, name) {
+    return cluster.instances.find(it => it.member.name === name)?.label ?? name;
+}

@@ -1,0 +1,159 @@
+/* Describes step by step how a failure was detected. *Stars* mark bold text. */
+
+import { labelOf } from './cluster.js';
+import { countOf, exactDuration, listOf } from './text.js';
+
+/** @import { ExplanationDescriptor, FailureEvidence } from '../endpoint.js' */
+/** @import { Instance, Line, Phase, Step, View } from '../types.js' */
+
+/** @typedef {Step & { isFirstDoubt: boolean }} MergedStep */
+/** @typedef {(names: string[]) => string} NameList */
+
+/**
+ * Returns how long the instance did not reply, was suspect, and was dead, for the bar above the steps.
+ *
+ * @param {Instance} it
+ * @param {Step[]} steps
+ * @param {number} now
+ * @returns {Phase[]}
+ */
+export function findPhases(it, steps, now) {
+    const probe = steps.find(step => step.kind === 'NO_REPLY');
+    const suspected = steps.find(step => step.kind === 'SUSPECTED');
+    const died = steps.findLast(step => step.kind === 'DECLARED_DEAD');
+    if (!suspected || !['DEAD', 'SUSPECT', 'FROZEN'].includes(it.state)) {
+        return [];
+    }
+    const phases = [{ name: 'suspect, not called', color: 'doubt', millis: (died?.at ?? now) - suspected.at }];
+    if (probe && probe.at <= suspected.at) {
+        phases.unshift({ name: 'no reply', color: 'no-reply', millis: suspected.at - probe.at + probe.millis });
+    }
+    if (died) {
+        phases.push({ name: 'dead', color: 'lost', millis: now - died.at });
+    }
+    return phases;
+}
+
+/**
+ * Returns lines with a text, a color for the important ones, and the time `after` the first one.
+ *
+ * @param {Step[]} steps
+ * @param {View} view
+ * @param {Partial<ExplanationDescriptor>} [explanation]
+ * @returns {Line[]}
+ */
+export function describeDetection(steps, { cluster, report }, { lastReply, confirmations } = {}) {
+    if (!steps.length) {
+        return [];
+    }
+    const [first] = steps;
+    const start = first.at - (first.kind === 'NO_REPLY' ? first.millis : 0);
+    const suspected = steps.find(step => step.kind === 'SUSPECTED');
+    const self = report.self.name;
+    /** @param {string[]} list */
+    const names = list => listOf(list.map(name => (name === self ? '*this node*' : `*${labelOf(cluster, name)}*`)));
+    const lines = mergeReports(steps, self).flatMap(step => describeStep(step, self, suspected, names));
+    if (lastReply && Date.parse(lastReply) < start) {
+        lines.unshift({ at: Date.parse(lastReply), text: 'Last reply to this node.' });
+    }
+    if (steps.at(-1)?.kind === 'DECLARED_DEAD' && confirmations) {
+        lines.push({ text: confirmationText(confirmations, cluster.others.length) });
+    }
+    return lines.map(line => ({ ...line, after: line.at === undefined ? undefined : line.at - start }));
+}
+
+/**
+ * @param {number} confirmations
+ * @param {number} others
+ */
+function confirmationText(confirmations, others) {
+    if (confirmations < others) {
+        return `${confirmations} of ${countOf(others, 'other member')} are known to agree.`;
+    }
+    return others === 1 ? 'The other member knows.' : `All ${others} other members know.`;
+}
+
+/**
+ * Joins reports of other members that saw the same into one step.
+ *
+ * @param {Step[]} steps
+ * @param {string} self the name of this node
+ */
+function mergeReports(steps, self) {
+    /** @type {MergedStep[]} */
+    const merged = [];
+    for (const step of steps) {
+        const last = merged.at(-1);
+        const isReport = step.kind === 'SUSPECTED' && last?.kind === 'SUSPECTED';
+        if (isReport && last.evidence === step.evidence && !last.by.includes(self)) {
+            last.by = [...last.by, ...step.by];
+        } else {
+            merged.push({ ...step, isFirstDoubt: !isReport });
+        }
+    }
+    return merged;
+}
+
+/**
+ * @param {MergedStep} step
+ * @param {string} self the name of this node
+ * @param {Step | undefined} suspected
+ * @param {NameList} names
+ * @returns {Line[]}
+ */
+function describeStep(step, self, suspected, names) {
+    const { at } = step;
+    switch (step.kind) {
+        case 'NO_REPLY':
+            return describeProbe(step, names);
+        case 'SUSPECTED': {
+            const others = step.by.filter(name => name !== self);
+            return [
+                step.isFirstDoubt && { at, color: 'doubt', text: '*Suspect.* Callers avoid it unless it refutes this.' },
+                others.length > 0 && { at, text: `${names(others)} got ${whatTheyGot(step.evidence)}.` },
+            ].filter(line => line !== false);
+        }
+        case 'DECLARED_DEAD': {
+            const reason =
+                step.evidence === 'CONNECTION_REFUSED'
+                    ? 'because its process has ended'
+                    : `after ${exactDuration(at - (suspected ?? step).at)} without a reply`;
+            return [{ at, color: 'lost', text: `*Declared dead* by ${names(step.by)}, ${reason}.` }];
+        }
+        case 'REPLY': {
+            const path = { UDP: 'by UDP', TCP: 'by TCP', HELPER: 'through another member' }[step.path ?? 'UDP'];
+            return [{ at, color: 'well', text: `*Replied* to this node ${path}.` }];
+        }
+        case 'REFUTED':
+            return [{ at, color: 'well', text: '*Alive.* It refuted this.' }];
+        default:
+            return [{ at, text: `${step.text[0].toUpperCase()}${step.text.slice(1)}.` }];
+    }
+}
+
+/**
+ * @param {Step} step
+ * @param {NameList} names
+ */
+function describeProbe({ at, millis, attempts, helpers = [], tcp }, names) {
+    const times = attempts === 1 ? 'once' : `${attempts} times`;
+    const connection = tcp && {
+        REFUSED: 'Its machine refused a TCP connection.',
+        ACCEPTED: 'It accepted a TCP connection but did not reply.',
+        NO_ANSWER: 'A TCP connection was neither accepted nor refused.',
+    }[tcp];
+    return [
+        { at: at - millis, text: `*This node* probed it ${times} within ${millis} ms. No reply.` },
+        helpers.length > 0 && { at, text: `${names(helpers)} probed it for this node. No reply.` },
+        connection !== undefined && { at, text: connection },
+    ].filter(line => line !== false);
+}
+
+/** @param {FailureEvidence} [evidence] */
+function whatTheyGot(evidence = 'NO_REPLY') {
+    return {
+        CONNECTION_REFUSED: 'a refused connection',
+        FROZEN: 'a connection but no reply',
+        NO_REPLY: 'no reply either',
+    }[evidence];
+}

@@ -1,0 +1,94 @@
+/* Finds the services that got another version in the last hour. */
+
+import { byService } from './cluster.js';
+import { HOUR } from './text.js';
+
+/** @import { Cluster, ClusterEvent, Instance, Rollout } from '../types.js' */
+
+/**
+ * The events that a deployment causes.
+ *
+ * @type {ClusterEvent['kind'][]}
+ */
+export const DEPLOYMENT_KINDS = ['JOINED', 'LEFT', 'RESTARTED'];
+
+/**
+ * Returns the rollouts that began in the last hour.
+ *
+ * @param {Cluster} cluster
+ * @param {Instance[]} instances
+ * @param {number} now
+ */
+export function findRollouts(cluster, instances, now) {
+    return byService(instances.filter(it => it.state !== 'DEAD'))
+        .map(([service, all]) => findRollout(service, all, cluster.events))
+        .filter(rollout => rollout !== undefined)
+        .filter(rollout => rollout.began > now - HOUR);
+}
+
+/**
+ * Returns the change to the latest version, or undefined if it did not start after another version.
+ *
+ * @param {string} service
+ * @param {Instance[]} instances
+ * @param {ClusterEvent[]} events
+ * @returns {Rollout | undefined}
+ */
+function findRollout(service, instances, events) {
+    const later = instances.filter(it => it.isLatest);
+    const earlier = instances.filter(it => !it.isLatest);
+    const to = later[0].version;
+    const otherStarts = events.filter(
+        event =>
+            event.service === service &&
+            ['JOINED', 'RESTARTED'].includes(event.kind) &&
+            ![undefined, to].includes(event.version),
+    );
+    const lastStartOfOthers = Math.max(...earlier.map(it => it.started), ...otherStarts.map(event => event.at));
+    const began = Math.min(...later.map(it => it.started).filter(started => started > lastStartOfOthers));
+    const replaced = events.filter(
+        event => event.service === service && event.at > began && ![undefined, to].includes(versionBefore(event)),
+    );
+    if (began === Infinity || (!earlier.length && !replaced.length)) {
+        return undefined;
+    }
+    const starts = later.filter(it => it.state === 'UP').map(readyTime).sort((a, b) => a - b);
+    return {
+        service,
+        from: earlier[0]?.version ?? versionBefore(replaced[replaced.length - 1]),
+        to,
+        began,
+        ended: earlier.length ? undefined : Math.max(replaced.at(-1)?.at ?? 0, ...later.map(readyTime)),
+        done: starts.length,
+        total: instances.filter(it => it.state === 'UP').length,
+        starts,
+    };
+}
+
+/** @param {Instance} instance */
+function readyTime(instance) {
+    return instance.since ?? instance.started;
+}
+
+/**
+ * Returns the version that an event took away, if any.
+ *
+ * @param {ClusterEvent} event
+ */
+function versionBefore(event) {
+    return event.kind === 'LEFT' ? event.version : event.previousVersion;
+}
+
+/**
+ * Whether an event is part of a rollout. The rollout has its own entry in the last hour.
+ *
+ * @param {ClusterEvent} event
+ * @param {Rollout} rollout
+ */
+export function belongsTo(event, rollout) {
+    return (
+        DEPLOYMENT_KINDS.includes(event.kind) &&
+        event.service === rollout.service &&
+        event.at >= rollout.began
+    );
+}

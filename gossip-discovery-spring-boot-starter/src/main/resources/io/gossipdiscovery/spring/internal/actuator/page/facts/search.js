@@ -1,0 +1,107 @@
+/* The search field: words, and facts such as zone:b, version:2.3 or state:dead. */
+
+import { stateFact } from './states.js';
+
+/** @import { Instance } from '../types.js' */
+
+/**
+ * Returns the instances that match all words of the query.
+ *
+ * @param {Instance[]} instances
+ * @param {string} query
+ * @param {string[]} names of all services. A word that is one of them matches only that service
+ */
+export function search(instances, query, names) {
+    const words = query.toLowerCase().split(/\s+/).filter(Boolean);
+    if (!words.length) {
+        return instances;
+    }
+    const services = new Set(names.map(name => name.toLowerCase()));
+    return instances.filter(it => words.every(word => matches(it, word, services)));
+}
+
+/**
+ * @param {Instance} instance
+ * @param {string} word
+ * @param {Set<string>} services
+ */
+function matches(instance, word, services) {
+    if (services.has(word)) {
+        return instance.service.toLowerCase() === word;
+    }
+    const [, name, value] = word.match(/^([a-z][\w.-]*):(.+)$/) ?? [];
+    const fact = name && factOf(instance, name);
+    return fact === undefined ? searchText(instance).includes(word) : fact.toLowerCase().startsWith(value);
+}
+
+/**
+ * Returns a fact by the name that people type before the colon, or undefined.
+ *
+ * @param {Instance} instance
+ * @param {string} name
+ * @returns {string | undefined}
+ */
+function factOf(instance, name) {
+    switch (name) {
+        case 'state':
+            return stateFact(instance.state).split(':')[1];
+        case 'zone':
+        case 'region':
+        case 'version':
+        case 'host':
+            return instance[name];
+        default:
+            return instance.metadata[name] ?? instance.member.labels[name];
+    }
+}
+
+/** @param {Instance} instance */
+function searchText(instance) {
+    instance.text ??= [instance.service, instance.name, instance.endpoint, instance.node, instance.version]
+        .join(' ')
+        .toLowerCase();
+    return instance.text;
+}
+
+/**
+ * Adds a fact such as state:dead to the query, or removes it if it is there.
+ *
+ * @param {string} query
+ * @param {string} fact
+ */
+export function toggleFact(query, fact) {
+    const [name] = fact.split(':');
+    const others = query.split(/\s+/).filter(word => word && !word.startsWith(`${name}:`));
+    return (query.split(/\s+/).includes(fact) ? others : [...others, fact]).join(' ');
+}
+
+/**
+ * Returns the service whose name is most like a word, or undefined if none is.
+ *
+ * @param {string[]} services
+ * @param {string} word
+ */
+export function similarService(services, word) {
+    const [best] = services
+        .map(service => ({ service, distance: service.startsWith(word) ? 0 : editDistance(service, word) }))
+        .sort((a, b) => a.distance - b.distance);
+    return best && best.distance <= Math.max(1, word.length / 3) ? best.service : undefined;
+}
+
+/**
+ * Returns how many letters must be added, removed or replaced to turn one word into the other.
+ *
+ * @param {string} a
+ * @param {string} b
+ */
+function editDistance(a, b) {
+    let row = [...Array(b.length + 1).keys()];
+    for (let i = 1; i <= a.length; i++) {
+        const next = [i];
+        for (let j = 1; j <= b.length; j++) {
+            next[j] = Math.min(row[j] + 1, next[j - 1] + 1, row[j - 1] + (a[i - 1] === b[j - 1] ? 0 : 1));
+        }
+        row = next;
+    }
+    return row[b.length];
+}

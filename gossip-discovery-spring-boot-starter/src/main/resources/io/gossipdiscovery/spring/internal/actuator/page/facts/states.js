@@ -1,0 +1,179 @@
+/* The states of an instance: their names and shapes, and why callers avoid instances in them. */
+
+import { clock, clockWithSeconds, countOf, duration, listOf, MINUTE, numberWord, toTime } from './text.js';
+
+/** @import { CallStatus } from '../endpoint.js' */
+/** @import { Instance, State } from '../types.js' */
+
+/**
+ * All states, from harmless to serious. The shape is the id of a symbol in page.html. A state does not
+ * say whether an instance gets calls. Its fields `callable` and `reason` do.
+ *
+ * @type {Record<CallStatus, State>}
+ */
+export const STATES = {
+    UP: { label: 'up', shape: 'up' },
+    STARTING: { label: 'starting', shape: 'starting', isPlanned: true },
+    DRAINING: { label: 'draining', shape: 'draining', isPlanned: true },
+    OUT_OF_SERVICE: { label: 'out of service', shape: 'out-of-service', isPlanned: true },
+    UNKNOWN: { label: 'unknown status', shape: 'out-of-service', isPlanned: true },
+    EJECTED: { label: 'ejected', shape: 'ejected' },
+    FLAPPING: { label: 'flapping', shape: 'flapping' },
+    SUSPECT: { label: 'suspect', shape: 'suspect', isNotReplying: true },
+    FROZEN: { label: 'frozen', shape: 'frozen', isNotReplying: true },
+    DOWN: { label: 'down', shape: 'down', isLost: true },
+    DEAD: { label: 'dead', shape: 'dead', isLost: true },
+};
+
+/** A death counts as recent for this time. */
+export const RECENT_DEATH = 15 * MINUTE;
+
+/**
+ * Returns the fact that finds instances in a state, such as "state:out-of-service".
+ *
+ * @param {CallStatus} state
+ */
+export function stateFact(state) {
+    return `state:${STATES[state].label.replaceAll(' ', '-')}`;
+}
+
+/**
+ * Returns the shape of an instance. An outline means that there is a later version.
+ *
+ * @param {Instance} instance
+ */
+export function shapeOf(instance) {
+    return instance.state === 'UP' && !instance.isLatest ? 'up-older' : STATES[instance.state].shape;
+}
+
+/**
+ * Returns the state and its duration, such as "frozen for 9 s".
+ *
+ * @param {Instance} instance
+ * @param {number} now
+ */
+export function stateText(instance, now) {
+    const { label } = STATES[instance.state];
+    const since = instance.since ?? (instance.state === 'UP' ? instance.started : undefined);
+    if (since === undefined) {
+        return label;
+    }
+    return instance.state === 'DEAD' ? `dead since ${clock(since)}` : `${label} for ${duration(now - since)}`;
+}
+
+/**
+ * Explains why some instances get no calls, or get them although they are not up. They have the same reason and state.
+ *
+ * @param {Instance[]} instances
+ * @param {number} now
+ */
+export function reasonText(instances, now) {
+    const [first] = instances;
+    const isOne = instances.length === 1;
+    if (first.callable) {
+        const isPenalty = first.state === 'FLAPPING' || first.state === 'EJECTED';
+        const state = isPenalty ? 'Has failed lately.' : stateReasonText(instances, now);
+        return `${state} Gets calls, because there are too few better instances.`;
+    }
+    switch (first.reason) {
+        case 'FILTERED':
+            return 'Excluded by an InstanceFilter of this application.';
+        case 'NO_PORT':
+            return isOne ? 'Has no port.' : 'Have no port.';
+        case 'CALL_FAILED':
+            return 'A call has just failed. This application checks whether it can connect.';
+        case 'EJECTED':
+            return ejectionText(instances, now);
+        case 'LOST':
+            return `${deathText(instances, now)} Kept as a last resort for a few minutes.`;
+        default:
+            return stateReasonText(instances, now);
+    }
+}
+
+/**
+ * @param {Instance[]} instances
+ * @param {number} now
+ */
+function stateReasonText(instances, now) {
+    const [first] = instances;
+    const isOne = instances.length === 1;
+    const since = Math.min(...instances.map(it => it.since ?? now));
+    switch (first.state) {
+        case 'STARTING':
+            return isOne ? `Started ${duration(now - first.started)} ago, not ready yet.` : 'Not ready yet.';
+        case 'DRAINING':
+            return isOne ? 'Finishing its calls before it stops.' : 'Finishing their calls before they stop.';
+        case 'OUT_OF_SERVICE': {
+            const time = since < now ? ` at ${clock(since)}` : '';
+            return `Taken out of service${first.override ? ' by an operator' : ''}${time}.`;
+        }
+        case 'UNKNOWN':
+            return 'Announced a status that this version does not know.';
+        case 'EJECTED':
+            return ejectionText(instances, now);
+        case 'FLAPPING':
+            return 'Failed and came back several times. Called again after a minute without a failure.';
+        case 'SUSPECT':
+            return suspicionText(instances, now);
+        case 'FROZEN': {
+            const accepts = isOne ? 'Accepts connections but has' : 'Accept connections but have';
+            return `${accepts} not replied since ${clockWithSeconds(since)}. Paused or overloaded.`;
+        }
+        case 'DOWN':
+            return `${isOne ? 'Reports that it is' : 'Report that they are'} unhealthy, since ${clock(since)}.`;
+        case 'DEAD':
+            return deathText(instances, now);
+        default:
+            return '';
+    }
+}
+
+/**
+ * @param {Instance[]} instances
+ * @param {number} now
+ */
+function ejectionText(instances, now) {
+    const ejections = instances.flatMap(it => it.ejection ?? []);
+    const failures = ejections.reduce((sum, it) => sum + it.failures, 0);
+    const next = Math.min(...ejections.map(it => Date.parse(it.until)));
+    const verb = ejections[0].reason === 'REFUSED' ? 'Refused' : 'Failed';
+    return `${verb} ${countOf(failures, 'call')} from this application. Next attempt in ${duration(next - now)}.`;
+}
+
+/**
+ * @param {Instance[]} instances
+ * @param {number} now
+ */
+function suspicionText(instances, now) {
+    const [{ member }] = instances;
+    const isOne = instances.length === 1;
+    const replies = isOne ? `No reply to ${countOf(member.reporters ?? 1, 'member')}.` : 'No reply.';
+    const refuses = isOne ? 'Refuses connections.' : 'Refuse connections.';
+    const what = member.evidence === 'CONNECTION_REFUSED' ? refuses : replies;
+    const deadAt = Math.min(...instances.map(it => toTime(it.member.deadAt) ?? now));
+    const subject = isOne ? 'it is' : 'they are';
+    return deadAt > now
+        ? `${what} If it stays that way, ${subject} declared dead in ${duration(deadAt - now)}.`
+        : what;
+}
+
+/**
+ * @param {Instance[]} instances
+ * @param {number} now
+ */
+function deathText(instances, now) {
+    const [{ member }] = instances;
+    const isOne = instances.length === 1;
+    const times = listOf([...new Set(instances.map(it => clock(it.since ?? now)))].sort().slice(0, 3));
+    if (member.evidence === 'CONNECTION_REFUSED') {
+        const ended = isOne ? `Its process ended at ${times} and was` : `Their processes ended at ${times} and were`;
+        return `Connection refused. ${ended} not restarted.`;
+    }
+    if (member.evidence === 'FROZEN') {
+        return `Accepted connections but did not reply. Declared dead at ${times}.`;
+    }
+    const { reporters = 0 } = member;
+    const tried = reporters === 1 ? 'One member has tried.' : `${numberWord(reporters)} members have tried.`;
+    return `No reply since ${times}.${isOne && reporters ? ` ${tried}` : ''}`;
+}

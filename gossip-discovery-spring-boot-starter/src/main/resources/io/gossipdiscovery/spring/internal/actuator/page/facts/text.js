@@ -1,0 +1,100 @@
+/* Numbers, times and lists as people write them. Times and durations are in milliseconds. */
+
+/** @import { Instant } from '../endpoint.js' */
+
+export const SECOND = 1000;
+export const MINUTE = 60 * SECOND;
+export const HOUR = 60 * MINUTE;
+const DAY = 24 * HOUR;
+
+/**
+ * Converts a time of the endpoint, if there is one.
+ *
+ * @param {Instant | undefined} text
+ */
+export function toTime(text) {
+    return text ? Date.parse(text) : undefined;
+}
+
+/**
+ * Returns a time as "03:12".
+ *
+ * @param {number} time
+ */
+export function clock(time) {
+    const date = new Date(time);
+    return [date.getHours(), date.getMinutes()].map(twoDigits).join(':');
+}
+
+/**
+ * Returns a time as "03:12:09".
+ *
+ * @param {number} time
+ */
+export function clockWithSeconds(time) {
+    return `${clock(time)}:${twoDigits(new Date(time).getSeconds())}`;
+}
+
+/** @param {number} number */
+function twoDigits(number) {
+    return String(number).padStart(2, '0');
+}
+
+/**
+ * Returns a duration in one unit, such as "9 s", "6 min" or "2 days".
+ *
+ * @param {number} millis
+ */
+export function duration(millis) {
+    if (millis < MINUTE) {
+        return `${Math.max(0, Math.round(millis / SECOND))} s`;
+    }
+    if (millis < HOUR) {
+        return `${Math.floor(millis / MINUTE)} min`;
+    }
+    return millis < 2 * DAY ? `${Math.floor(millis / HOUR)} h` : `${Math.floor(millis / DAY)} days`;
+}
+
+/**
+ * Returns a short duration more exactly, such as "40 ms" or "1.1 s".
+ *
+ * @param {number} millis
+ */
+export function exactDuration(millis) {
+    if (millis > 0 && millis < 95) {
+        return `${Math.ceil(millis)} ms`;
+    }
+    return millis < 10 * SECOND ? `${(millis / SECOND).toFixed(1)} s` : duration(millis);
+}
+
+/**
+ * Returns "a, b and c".
+ *
+ * @param {string[]} items
+ */
+export function listOf(items) {
+    return items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`;
+}
+
+/**
+ * Returns a number with its noun, such as "1 instance" or "1,000 instances".
+ *
+ * @param {number} number
+ * @param {string} noun
+ */
+export function countOf(number, noun) {
+    return `${number.toLocaleString('en')} ${noun}${number === 1 ? '' : 's'}`;
+}
+
+/**
+ * Returns a number for the beginning of a sentence: "Four", but "24".
+ *
+ * @param {number} number
+ */
+export function numberWord(number) {
+    const words = ['No', 'One', 'Two', 'Three', 'Four', 'Five', 'Six', 'Seven', 'Eight', 'Nine', 'Ten'];
+    return words[number] ?? number.toLocaleString('en');
+}
+
+/** Compares names so that stock-9 comes before stock-10. */
+export const compareNames = new Intl.Collator('en', { numeric: true }).compare;

@@ -1,0 +1,131 @@
+/* Requests to the endpoint: once a second while the page is visible. */
+
+import { readCluster } from './facts/cluster.js';
+import { SECOND } from './facts/text.js';
+import { change, draw, memberToCompare, nodeTime, page } from './page.js';
+
+/** @import { ClusterDescriptor, DifferencesDescriptor, ExplanationDescriptor } from './endpoint.js' */
+/** @import { Details, Report } from './types.js' */
+
+const INTERVAL = SECOND;
+const TIMEOUT = 5 * SECOND;
+
+/** An open explanation is read again after this time, or if something has changed. */
+const EXPLANATION_AGE = 5 * SECOND;
+const COMPARISON_AGE = 10 * SECOND;
+
+/** @type {number | undefined} */
+let timer;
+
+/**
+ * Reads the endpoint, which has the same address as this page. Rejects with an Error.
+ *
+ * @param {string} path
+ * @returns {Promise<unknown>}
+ */
+async function ask(path) {
+    const response = await fetch(location.pathname.replace(/\/$/, '') + path, {
+        headers: { Accept: 'application/json' },
+        cache: 'no-store', // otherwise the Back button could show the JSON
+        signal: AbortSignal.timeout(TIMEOUT),
+    });
+    if (!response.ok) {
+        const { status } = response;
+        throw new Error(status === 404 ? 'The node is stopped.' : `It answers with status ${status}.`);
+    }
+    if (!response.headers.get('Content-Type')?.includes('json')) {
+        throw new Error('Reload the page to sign in again.');
+    }
+    return response.json();
+}
+
+const askReport = /** @type {(query: string) => Promise<ClusterDescriptor>} */ (ask);
+const askExplanation = /** @type {(path: string) => Promise<ExplanationDescriptor>} */ (ask);
+const askDifferences = /** @type {(path: string) => Promise<DifferencesDescriptor>} */ (ask);
+
+/** Reads the endpoint now, and again after a second. */
+export async function refresh() {
+    clearTimeout(timer);
+    if (document.hidden) {
+        return; // until the browser shows this page again
+    }
+    const version = page.report?.version;
+    const answer = await askReport(version ? `?version=${encodeURIComponent(version)}` : '').catch(
+        /** @param {Error} error */ error => error,
+    );
+    clearTimeout(timer);
+    timer = setTimeout(refresh, INTERVAL);
+    if (answer instanceof Error) {
+        const failure = answer.name === 'Error' ? answer.message : ''; // other errors have texts of the browser
+        change({ failedSince: page.failedSince ?? nodeTime(), failure });
+    } else {
+        receive(answer);
+        refreshDetails();
+    }
+}
+
+/**
+ * An answer without members means that only the figures of this node have changed.
+ *
+ * @param {ClusterDescriptor} answer
+ */
+function receive(answer) {
+    const report = /** @type {Report} */ ({ ...page.report, ...answer }); // the first answer has all fields
+    const cluster = answer.members || page.cluster?.hasNewcomers ? readCluster(report) : page.cluster;
+    change({ report, cluster, receivedAt: performance.now(), failedSince: undefined, failure: '' });
+}
+
+/** Reads the open explanation and the comparison again if they are old. */
+export function refreshDetails() {
+    const { shown, explanation, comparison, report } = page;
+    if (shown && (isOld(explanation, shown, EXPLANATION_AGE) || explanation?.version !== report?.version)) {
+        readDetails(shown, explanation, askExplanation, details => (page.explanation = details));
+    }
+    const other = memberToCompare();
+    if (other && isOld(comparison, other, COMPARISON_AGE)) {
+        const read = /** @param {string} path */ path => askDifferences(`${path}/differences`);
+        readDetails(other, comparison, read, details => (page.comparison = details));
+    }
+}
+
+/**
+ * @param {Details<unknown> | undefined} details
+ * @param {string} member
+ * @param {number} age
+ */
+function isOld(details, member, age) {
+    return details?.isFor !== member || performance.now() - details.askedAt > age;
+}
+
+/**
+ * Reads something about a member, and draws the page with it.
+ *
+ * @template Answer
+ * @param {string} member
+ * @param {Details<Answer> | undefined} before what the page has now, perhaps about another member
+ * @param {(path: string) => Promise<Answer>} read
+ * @param {(details: Details<Answer>) => void} store
+ */
+async function readDetails(member, before, read, store) {
+    const instance = page.cluster?.instances.find(it => it.name === member);
+    const address = instance?.ended
+        ? instance.id // another process has its address
+        : (instance?.node ?? page.cluster?.members.find(it => it.name === member)?.address);
+    const request = { isFor: member, askedAt: performance.now(), version: page.report?.version };
+    const last = before?.isFor === member ? before.answer : undefined;
+    store({ ...request, answer: last }); // so that there is no second request before the answer
+    if (address) {
+        // If this fails, the last answer stays, and the next refresh says that this node does not answer.
+        const answer = await read(`/${encodeURIComponent(address)}`).catch(() => last);
+        store({ ...request, answer });
+        draw();
+    }
+}
+
+/** Asks all members for their versions and settings. */
+export async function readSettings() {
+    change({ settings: { at: nodeTime() } });
+    const version = encodeURIComponent(page.report?.version ?? '');
+    const report = await askReport(`?settings=true&version=${version}`).catch(() => undefined);
+    change({ settings: report?.settings && { answer: report.settings, at: nodeTime() } });
+}

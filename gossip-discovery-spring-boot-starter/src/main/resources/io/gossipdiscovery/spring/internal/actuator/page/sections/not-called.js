@@ -1,0 +1,118 @@
+/* The section "Not called now, and why". */
+
+import { absentReason } from '../facts/absent.js';
+import { byService } from '../facts/cluster.js';
+import { reasonText, RECENT_DEATH, stateFact, STATES } from '../facts/states.js';
+import { countOf } from '../facts/text.js';
+import { drawShape, html } from '../lib/draw.js';
+
+/** @import { Instance, View } from '../types.js' */
+
+/** @typedef {{ name: string, shape: string, text: string, isOurs: boolean, show?: string, find?: string }} Cause */
+
+/** With more instances than this, one line stands for all with the same cause. */
+const MAX_LINES = 8;
+
+/** Reasons that apply only to the calls of this application. */
+const OWN_REASONS = ['FILTERED', 'CALL_FAILED', 'EJECTED'];
+
+/** @param {View} view */
+export function drawNotCalled(view) {
+    const instances = view.instances.filter(it => it.service && !it.callable);
+    const lines = [...listAbsent(view), ...listCauses(instances, view)];
+    return lines.length > 0 && html`
+        <section aria-labelledby="not-called">
+            <h2 id="not-called">Not called now, and why</h2>
+            <ul class="rows">
+                ${lines.map(({ name, shape, text, isOurs, show, find }) => html`
+                    <li key=${`${shape} ${name}`} class="clickable" data-show=${show} data-query=${find}>
+                        <span class="what">${drawShape(shape)}<button class="plain">${name}</button></span>
+                        <span class="why">${text}</span>
+                        <span class="who">${isOurs ? 'by this application only' : 'by all callers'}</span>
+                    </li>`)}
+            </ul>
+        </section>`;
+}
+
+/**
+ * Returns a line for each service that has no instance to show, those that existed first.
+ *
+ * @param {View} view
+ * @returns {Cause[]}
+ */
+function listAbsent({ absent }) {
+    const all = absent
+        .filter(it => it.state !== 'OTHER_REGISTRY' && !it.instances.some(dead => it.ended[0]?.node === dead.node))
+        .sort((a, b) => Number(a.state === 'UNKNOWN') - Number(b.state === 'UNKNOWN'));
+    const lines = all
+        .slice(0, MAX_LINES)
+        .map(it => ({ name: it.name, shape: 'absent', text: absentReason(it), isOurs: false, find: it.name }));
+    const more = { name: `${all.length - MAX_LINES} more`, shape: 'absent', isOurs: false };
+    return all.length > MAX_LINES ? [...lines, { ...more, text: 'Have no instance. See the services above.' }] : lines;
+}
+
+/**
+ * Returns a line for each instance or, if there are many, for each cause.
+ *
+ * @param {Instance[]} instances
+ * @param {View} view
+ * @returns {Cause[]}
+ */
+function listCauses(instances, { rollouts, now }) {
+    const isFew = instances.length <= MAX_LINES;
+    const inRollout = new Set(rollouts.map(rollout => rollout.service));
+    /** @param {Instance} it */
+    const causeOf = it => {
+        const isReplaced = ['STARTING', 'DRAINING'].includes(it.state) && inRollout.has(it.service);
+        return isReplaced ? 'rollout' : `${it.reason} ${it.state} ${it.member.evidence}`;
+    };
+    return [...Map.groupBy(instances, it => (isFew ? it.key : causeOf(it)))]
+        .sort(([, a], [, b]) => urgency(a, now) - urgency(b, now))
+        .map(([cause, all]) => {
+            const [{ name, label, state, reason }] = all;
+            const line = { shape: STATES[state].shape, isOurs: OWN_REASONS.includes(reason ?? '') };
+            if (all.length === 1) {
+                return { ...line, name: label, text: reasonText(all, now), show: name };
+            }
+            return cause === 'rollout'
+                ? { ...line, name: `${all.length} in rollouts`, text: rolloutText(all), find: stateFact(state) }
+                : { ...line, name: nameOfGroup(all), text: reasonText(all, now), find: stateFact(state) };
+        });
+}
+
+/**
+ * Recent losses come first, then doubts, older losses, and last what people did on purpose.
+ *
+ * @param {Instance[]} instances
+ * @param {number} now
+ */
+function urgency([first], now) {
+    const { isLost, isPlanned } = STATES[first.state];
+    if (isLost) {
+        return first.since && now - first.since < RECENT_DEATH ? 0 : 2;
+    }
+    return isPlanned || first.state === 'UP' ? 3 : 1;
+}
+
+/** @param {Instance[]} instances */
+function nameOfGroup(instances) {
+    const [{ service }] = instances;
+    if (instances.every(it => it.service === service)) {
+        return `${instances.length} of ${service}`;
+    }
+    return instances.length === 2 ? instances.map(it => it.label).join(', ') : countOf(instances.length, 'instance');
+}
+
+/**
+ * Returns a text such as "catalog: 3 starting, 3 draining. orders: 2 draining."
+ *
+ * @param {Instance[]} instances
+ */
+function rolloutText(instances) {
+    /** @param {Instance[]} all */
+    const countStates = all =>
+        [...Map.groupBy(all, it => it.state)].map(([state, list]) => `${list.length} ${STATES[state].label}`);
+    return byService(instances)
+        .map(([service, all]) => `${service}: ${countStates(all).join(', ')}.`)
+        .join(' ');
+}

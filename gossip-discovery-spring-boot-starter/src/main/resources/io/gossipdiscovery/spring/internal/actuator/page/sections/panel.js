@@ -1,0 +1,201 @@
+/* The panel on the right, which explains one instance. */
+
+import { pageOf, whereToLook, whoIsAffected } from '../facts/advice.js';
+import { describeDetection, findPhases } from '../facts/detection.js';
+import { eventText } from '../facts/history.js';
+import { reasonText, shapeOf, STATES, stateText } from '../facts/states.js';
+import { clockWithSeconds, duration, exactDuration, SECOND } from '../facts/text.js';
+import { drawShape, html } from '../lib/draw.js';
+
+/** @import { Cluster, Hint, Instance, Line, Panel, Phase, Step, View } from '../types.js' */
+
+/** @param {View} view */
+export function drawPanel(view) {
+    if (!view.shown) {
+        return null;
+    }
+    const { it, title, subtitle, affected, hints, phases, steps, facts } = explain(view);
+    return html`
+        <aside aria-labelledby="panel-title">
+            <div>
+                <header>
+                    ${it && drawShape(shapeOf(it))}
+                    <span class="soft">${view.shown}${it?.zone ? `, zone ${it.zone}` : ''}</span>
+                    <button class="close" data-close><kbd>Esc</kbd> Close</button>
+                </header>
+                <h2 id="panel-title" tabindex="-1">${title}</h2>
+                <p class="soft">${subtitle}</p>
+                ${affected && html`<h3>Who is affected</h3><p>${affected}</p>`}
+                ${hints.length > 0 && drawHints(hints)}
+                ${steps.length > 0 && html`
+                    <h3>${it?.state === 'UP' ? 'What happened before' : 'How it was detected'}</h3>
+                    ${phases.length > 0 && drawPhases(phases)}
+                    ${drawSteps(steps)}`}
+                <p class="actions">
+                    <button class="link" data-copy="text">Copy as text</button>
+                    <button class="link" data-copy="link">Copy link</button>
+                </p>
+                <dl class="facts">
+                    ${facts.map(([name, value]) => html`
+                        <div key=${name}><dt>${name}</dt><dd>${drawValue(value)}</dd></div>`)}
+                </dl>
+            </div>
+        </aside>`;
+}
+
+/**
+ * Returns the content of the panel as data, because "Copy as text" needs it too.
+ *
+ * @param {View} view
+ * @returns {Panel}
+ */
+function explain(view) {
+    const { cluster, shown, now } = view;
+    const explanation = view.explanation?.isFor === shown ? view.explanation.answer : undefined;
+    const it = cluster.instances.find(other => [other.name, other.member.name].includes(shown));
+    if (!it) {
+        return explainFormerMember(shown, cluster);
+    }
+    const steps = (explanation?.steps ?? [])
+        .filter(step => !step.earlier)
+        .map(step => ({ ...step, at: Date.parse(step.at), millis: step.millis ?? 0, by: step.by ?? [] }));
+    return {
+        it,
+        ...headline(it, steps, now),
+        affected: whoIsAffected(it, cluster, explanation?.calls),
+        hints: it.state === 'UP' ? [] : whereToLook(it, view, steps),
+        phases: findPhases(it, steps, now),
+        steps: describeDetection(steps, view, explanation),
+        facts: listFacts(it, now),
+    };
+}
+
+/**
+ * @param {string} name
+ * @param {Cluster} cluster
+ */
+function explainFormerMember(name, cluster) {
+    const event = cluster.events.findLast(other => other.member === name);
+    return {
+        title: event ? `${name} ${eventText(event, cluster)}.` : `${name} is not known.`,
+        subtitle: 'It is no longer a member.',
+        affected: '',
+        hints: [],
+        phases: [],
+        steps: [],
+        facts: [],
+    };
+}
+
+/**
+ * @param {Instance} it
+ * @param {Step[]} steps
+ * @param {number} now
+ */
+function headline(it, steps, now) {
+    if (it.state !== 'DEAD') {
+        const isUp = it.state === 'UP';
+        return {
+            title: `${it.label} is ${STATES[it.state].label}.`,
+            subtitle: isUp && !it.reason ? `It has been ${stateText(it, now)}.` : reasonText([it], now),
+        };
+    }
+    const probe = steps.find(step => step.kind === 'NO_REPLY');
+    const time = clockWithSeconds(probe ? probe.at - probe.millis : (it.since ?? now));
+    const hasEnded = it.member.evidence === 'CONNECTION_REFUSED';
+    return {
+        title: `${it.label} ${hasEnded ? 'ended' : 'stopped replying'} at ${time}.`,
+        subtitle: hasEnded
+            ? 'Its process has ended. Its machine still responds.'
+            : 'No member has reached it since, by UDP or TCP.',
+    };
+}
+
+/**
+ * @param {Instance} it
+ * @param {number} now
+ */
+function listFacts(it, now) {
+    /** @param {string[]} fact */
+    const isShown = ([name]) => !name.startsWith('management.') && !['zone', 'region'].includes(name);
+    return [
+        ['Address', it.service && it.endpoint],
+        ['Node', it.node],
+        ['Version', it.version],
+        ['Zone', [it.region, it.zone].filter(Boolean).join(', ')],
+        ['Started', `${duration(now - it.started)} ago`],
+        ['Its view', pageOf(it) ?? ''],
+        ...Object.entries(it.metadata).filter(isShown),
+    ].filter(([, value]) => value);
+}
+
+/** @param {Hint[]} hints */
+function drawHints(hints) {
+    return html`
+        <h3>Where to look</h3>
+        <ul class="hints">
+            ${hints.map(({ isCause, text }) => html`
+                <li>${drawShape(isCause ? 'look' : 'works')}<span>${drawText(text)}</span></li>`)}
+        </ul>`;
+}
+
+/** @param {Phase[]} phases */
+function drawPhases(phases) {
+    return html`
+        <ol class="phases">
+            ${phases.map(({ name, color, millis }) => html`
+                <li class=${color} style=${{ flexGrow: Math.min(4, Math.max(1, millis / SECOND)) }}>
+                    <b>${exactDuration(millis)}</b><br />${name}
+                </li>`)}
+        </ol>`;
+}
+
+/** @param {Line[]} steps */
+function drawSteps(steps) {
+    return html`
+        <ol class="steps">
+            ${steps.map(({ after, text, color }) => html`
+                <li class=${color}><span class="after">${stepTime(after)}</span><span>${drawText(text)}</span></li>`)}
+        </ol>`;
+}
+
+/** @param {number | undefined} millis */
+function stepTime(millis) {
+    if (millis === undefined) {
+        return '';
+    }
+    return millis < 0 ? `−${duration(-millis)}` : exactDuration(millis);
+}
+
+/**
+ * Draws a text in which *stars* mark what is bold.
+ *
+ * @param {string} text
+ */
+function drawText(text) {
+    return text.split('*').map((part, i) => (i % 2 ? html`<b>${part}</b>` : part));
+}
+
+/** @param {string} value */
+function drawValue(value) {
+    return /^https?:\/\/\S+$/.test(value)
+        ? html`<a href=${value} target="_blank" rel="noreferrer">${value.replace(/^https?:\/\//, '')}</a>`
+        : value;
+}
+
+/**
+ * Returns the explanation in a few lines, for a chat.
+ *
+ * @param {View} view
+ */
+export function explanationAsText(view) {
+    const { title, subtitle, affected, hints, steps, facts } = explain(view);
+    const lines = [
+        `${title} ${subtitle}`,
+        affected,
+        ...hints.filter(hint => hint.isCause).map(({ text }) => `Check: ${text}`),
+        ...steps.map(({ after, text }) => `${stepTime(after).padStart(8)}  ${text}`),
+        facts.slice(0, 3).map(([name, value]) => `${name} ${value}`).join(', '),
+    ];
+    return [...lines.filter(Boolean).map(line => line.replaceAll('*', '')), location.href].join('\n');
+}

@@ -1,0 +1,368 @@
+/* The top of the page: the most important fact with its effect on calls. */
+
+import { byService, callable, countMissing, labelOf } from '../facts/cluster.js';
+import { similarService } from '../facts/search.js';
+import { RECENT_DEATH, STATES, stateText } from '../facts/states.js';
+import { clock, clockWithSeconds, countOf, duration, listOf, SECOND } from '../facts/text.js';
+import { html } from '../lib/draw.js';
+
+/** @import { Cluster, Instance, Row, Sentence, View } from '../types.js' */
+
+/** The sentence names an instance without replies, or a member that disagrees, only after this time. */
+const LONG_NO_REPLY = 10 * SECOND;
+const LONG_DISAGREEMENT = 30 * SECOND;
+
+/** Of more services than this, the sentence gives only the number. */
+const MAX_NAMES = 3;
+
+/** @param {View} view */
+export function drawSentence(view) {
+    const { fact, effect, isAlarm } = findSentence(view);
+    return html`
+        <h1 aria-live="polite" class=${isAlarm ? 'alarm' : ''}>
+            <span class="fact">${fact}</span> <span class="soft">${effect}</span>
+        </h1>`;
+}
+
+/**
+ * Returns the first sentence that applies: what happened as `fact`, what it means as `effect`.
+ *
+ * @param {View} view
+ * @returns {Sentence}
+ */
+function findSentence(view) {
+    return (
+        alarm(noConnection(view)) ??
+        (view.query ? searchResult(view) : undefined) ??
+        alarm(cutOff(view)) ??
+        findTrouble(view) ??
+        disagreement(view) ??
+        rolloutProgress(view) ??
+        allWell(view)
+    );
+}
+
+/** @param {View} view */
+function noConnection({ failedSince, failure, now }) {
+    if (failedSince === undefined || now - failedSince < 3 * SECOND) {
+        return undefined;
+    }
+    const age = now - failedSince;
+    const step = age < 10 * SECOND ? SECOND : 10 * SECOND; // screen readers should not read a new age each second
+    return {
+        fact: `No reply from this node since ${clockWithSeconds(failedSince)}.`,
+        effect: `${failure && `${failure} `}This page is ${duration(age - (age % step))} old.`,
+    };
+}
+
+/** @param {View} view */
+function cutOff(view) {
+    const { failure, isolatedSince, unreached, address } = view.report.self;
+    if (failure) {
+        return { fact: `${failure}.`, effect: 'It shows what it knew before.' };
+    }
+    if (isolatedSince) {
+        const lost = lostServices(view);
+        return {
+            fact: `This node has had no reply from any member since ${clock(Date.parse(isolatedSince))}.`,
+            effect: html`It shows what it knew then.${lost && html` ${lost.fact}`}`,
+        };
+    }
+    return unreached
+        ? {
+              fact: `Other members cannot reach this node at ${address}.`,
+              effect: 'They will consider it dead. Check its firewall and its advertised address.',
+          }
+        : undefined;
+}
+
+/**
+ * @param {View} view
+ * @returns {Sentence | undefined}
+ */
+function findTrouble(view) {
+    const { cluster, instances, now } = view;
+    const dead = instances.filter(it => STATES[it.state].isLost && it.since && now - it.since < RECENT_DEATH);
+    const notReplying = instances.filter(
+        it => STATES[it.state].isNotReplying && it.since && now - it.since >= LONG_NO_REPLY,
+    );
+    return (
+        alarm(lostServices(view) ?? unknownServices(view) ?? lostHalf(instances, now)) ??
+        startingServices(view) ??
+        lostInstances(cluster, dead, ['died at', 'were lost, the last at'], Math.max) ??
+        lostInstances(cluster, notReplying, ['has not replied since', 'have not replied since'], Math.min)
+    );
+}
+
+/** @param {Sentence | undefined} sentence */
+function alarm(sentence) {
+    return sentence && { ...sentence, isAlarm: true };
+}
+
+/**
+ * Returns the services that the page shows, and of which this application can call no instance that replies.
+ *
+ * @param {View} view
+ * @returns {Row[]}
+ */
+function withoutCalls({ cluster, instances, absent }) {
+    const all = new Map(byService(cluster.instances.filter(it => it.port && it.reason !== 'FILTERED')));
+    const states = new Map(cluster.absent.map(it => [it.name, it.state]));
+    const shown = new Set([...instances.map(it => it.service), ...absent.map(it => it.name)]);
+    return cluster.services
+        .filter(name => shown.has(name) && (states.has(name) ? states.get(name) === 'NO_INSTANCE' : all.has(name)))
+        .map(name => /** @type {Row} */ ([name, all.get(name) ?? []]))
+        .filter(([, list]) => callable(list).every(it => it.state === 'DEAD' || STATES[it.state].isNotReplying));
+}
+
+/** @param {Row} row */
+function isStarting([, all]) {
+    return all.some(it => it.state === 'STARTING') && all.every(it => STATES[it.state].isPlanned);
+}
+
+/**
+ * Services that nobody can call, except those that are just starting.
+ *
+ * @param {View} view
+ */
+function lostServices(view) {
+    const lost = withoutCalls(view).filter(row => !isStarting(row));
+    const unknown = view.absent.filter(it => it.state === 'UNKNOWN').map(it => it.name);
+    const more = unknown.length > 0 && html` So do calls to ${drawNames(unknown, 'unknown names')}.`;
+    if (lost.length > 1) {
+        return {
+            fact: html`${drawNames(lost.map(([name]) => name))} have no healthy instance.`,
+            effect: html`Calls to them fail.${more}`,
+        };
+    }
+    return lost
+        .map(([service, all]) => {
+            if (callable(all).length) {
+                return {
+                    fact: html`No healthy instance of ${drawNames([service])} replies.`,
+                    effect: html`Calls go to those that do not reply.${more}`,
+                };
+            }
+            const absent = view.absent.find(it => it.name === service);
+            const since = Math.max(absent?.since ?? 0, ...all.map(it => it.since ?? 0));
+            const hasStopped = absent?.ended[0]?.cause === 'LEFT';
+            const time = since ? ` since ${clock(since)}` : '';
+            return {
+                fact: html`${drawNames([service])} has had no ${all.length ? 'healthy ' : ''}instance${time}.`,
+                effect: html`${hasStopped && 'The last one was stopped. '}Calls to it fail.${more}`,
+            };
+        })
+        .at(0);
+}
+
+/**
+ * Names that this application calls, and that no instance has had in the last hour.
+ *
+ * @param {View} view
+ */
+function unknownServices({ absent }) {
+    const unknown = absent.filter(it => it.state === 'UNKNOWN');
+    if (!unknown.length) {
+        return undefined;
+    }
+    const names = drawNames(unknown.map(it => it.name));
+    const [similar] = unknown[0].similar;
+    return unknown.length > 1
+        ? { fact: html`This application calls ${names}, which have no instance.`, effect: 'These calls fail.' }
+        : {
+              fact: html`This application calls ${names}, which has no instance.`,
+              effect: html`These calls fail.${similar && html` Did you mean ${drawNames([similar])}?`}`,
+          };
+}
+
+/** @param {View} view */
+function startingServices(view) {
+    const names = withoutCalls(view).filter(isStarting).map(([name]) => name);
+    if (!names.length) {
+        return undefined;
+    }
+    return {
+        fact: html`${drawNames(names)} ${names.length === 1 ? 'is' : 'are'} starting.`,
+        effect: 'Calls fail until an instance is ready.',
+    };
+}
+
+/**
+ * Draws "a, b and c", where a click on a name shows that service. Of more than three, it draws the number.
+ *
+ * @param {string[]} names
+ */
+function drawNames(names, plural = 'services') {
+    if (names.length > MAX_NAMES) {
+        return `${names.length} ${plural}`;
+    }
+    return names.map((name, i) => html`
+        ${i > 0 && (i === names.length - 1 ? ' and ' : ', ')}<button class="link" data-query=${name}>${name}</button>`);
+}
+
+/**
+ * A service or zone that lost half of its instances, and at least two.
+ *
+ * @param {Instance[]} instances
+ * @param {number} now
+ */
+function lostHalf(instances, now) {
+    const zones = [...Map.groupBy(instances.filter(it => it.zone), it => `Zone ${it.zone}`)];
+    const [name, all] =
+        [...byService(instances), ...zones].find(([, all]) => countMissing(all) >= Math.max(2, all.length / 2)) ?? [];
+    if (!all) {
+        return undefined;
+    }
+    const since = Math.min(...all.filter(it => STATES[it.state].isLost).map(it => it.since ?? now));
+    return {
+        fact: `${name} has lost ${countMissing(all)} of ${all.length} instances since ${clock(since)}.`,
+        effect: `Calls go to the other ${callable(all).length}.`,
+    };
+}
+
+/**
+ * @param {Cluster} cluster
+ * @param {Instance[]} lost
+ * @param {[string, string]} verbs what happened, for one instance and for several
+ * @param {(...times: number[]) => number} pickTime
+ */
+function lostInstances(cluster, lost, [verb, verbOfSeveral], pickTime) {
+    if (!lost.length) {
+        return undefined;
+    }
+    const time = clock(pickTime(...lost.flatMap(it => it.since ?? [])));
+    const [first] = lost;
+    const name = html`<button class="link" data-show=${first.name}>${first.label}</button>`;
+    return {
+        fact:
+            lost.length === 1
+                ? html`${name} ${first.state === 'DOWN' ? 'has been unhealthy since' : verb} ${time}.`
+                : `${lost.length} instances ${verbOfSeveral} ${time}.`,
+        effect: whereCallsGo(cluster, lost),
+    };
+}
+
+/**
+ * @param {Cluster} cluster
+ * @param {Instance[]} lost
+ */
+function whereCallsGo({ instances, absent }, lost) {
+    const [{ service }] = lost;
+    if (lost.some(it => it.service !== service)) {
+        return 'Calls go to the other instances of these services.';
+    }
+    const count = callable(instances.filter(it => it.service === service)).length;
+    if (!count) {
+        return absent.some(it => it.name === service && it.state === 'OTHER_REGISTRY')
+            ? 'Calls go to the instances of another registry.'
+            : 'This application calls no instance of that service.';
+    }
+    return `Calls go to the other ${count === 1 ? 'instance' : `${count} instances`} of ${service}.`;
+}
+
+/** @param {View} view */
+function disagreement({ cluster, comparison, now }) {
+    const others = cluster.others.filter(
+        member => member.agrees === false && now - (member.disagreesSince ?? now) >= LONG_DISAGREEMENT,
+    );
+    if (!others.length) {
+        return undefined;
+    }
+    const [{ name, disagreesSince = now }] = others;
+    const total = comparison?.answer?.name === name && comparison.answer.total;
+    const about = total ? html`about <a href="#compare">${countOf(total, 'instance')}</a> ` : '';
+    return {
+        fact:
+            others.length === 1
+                ? html`${name} disagrees ${about}since ${clock(disagreesSince)}.`
+                : `${others.length} members disagree with this node.`,
+        effect: `The other ${countOf(cluster.live.length - others.length, 'member')} agree.`,
+    };
+}
+
+/** @param {View} view */
+function rolloutProgress({ rollouts, instances }) {
+    const running = rollouts.filter(rollout => !rollout.ended);
+    if (!running.length) {
+        return undefined;
+    }
+    const [{ service, to, done, total }] = running;
+    const missing = countMissing(instances);
+    return {
+        fact:
+            running.length === 1
+                ? `${service} rollout to ${to}: ${done} of ${total} done.`
+                : `${running.length} rollouts: ${listOf(running.map(it => it.service))}.`,
+        effect: missing ? `${countOf(missing, 'instance')} missing.` : 'No instance is missing.',
+    };
+}
+
+/** @param {View} view */
+function allWell({ cluster }) {
+    const services = byService(cluster.instances.filter(it => it.state !== 'DEAD'));
+    if (!cluster.others.length || !services.length) {
+        return {
+            fact: `${labelOf(cluster, cluster.self.name)} is here.`,
+            effect: cluster.others.length ? 'No member has a service yet.' : 'No other member found yet; this node keeps looking.',
+        };
+    }
+    const notUp = services.filter(([, all]) => all.every(it => it.state !== 'UP')).map(([name]) => name);
+    if (notUp.length) {
+        return {
+            fact: html`${drawNames(notUp)} ${notUp.length === 1 ? 'has' : 'have'} no instance that is up.`,
+            effect: `${services.length - notUp.length} of ${countOf(services.length, 'service')} can be called as usual.`,
+        };
+    }
+    return {
+        fact: services.length === 1 ? `${services[0][0]} is up.` : `All ${services.length} services are up.`,
+        effect: services.every(([, all]) => callable(all).length)
+            ? `${countOf(callable(cluster.instances).length, 'instance')} can be called.`
+            : 'This application calls no instance of some services.',
+    };
+}
+
+/** @param {View} view */
+function searchResult(view) {
+    const { cluster, instances, absent, query, now } = view;
+    const outage = alarm(lostServices(view) ?? unknownServices(view));
+    if (outage) {
+        return outage;
+    }
+    if (!instances.length) {
+        return absent.length ? { fact: `${absent[0].name} is in another registry.` } : nothingFound(cluster, query);
+    }
+    const [first] = instances;
+    if (instances.length === 1) {
+        const hasBeen = first.since || first.state === 'UP' ? 'has been' : 'is';
+        return {
+            fact:
+                first.state === 'DEAD'
+                    ? `${first.label} died at ${clock(first.since ?? now)}.`
+                    : `${first.label} ${hasBeen} ${stateText(first, now)}.`,
+            effect: '',
+        };
+    }
+    const up = instances.filter(it => it.state === 'UP').length;
+    const zone = query.match(/\bzone:(\S+)/)?.[1];
+    const count = up === instances.length ? `All ${up}` : `${up} of ${instances.length}`;
+    return {
+        fact: `${count}${zone ? ` in zone ${zone}` : ''} are up.`,
+        effect: findTrouble(view)?.fact ?? '',
+    };
+}
+
+/**
+ * @param {Cluster} cluster
+ * @param {string} query
+ */
+function nothingFound(cluster, query) {
+    const word = query.split(/\s+/).find(it => it && !it.includes(':'));
+    if (!word) {
+        return { fact: 'No instance matches.', effect: '' };
+    }
+    const similar = similarService(cluster.services, word.toLowerCase());
+    return {
+        fact: `No service is called "${word}".`,
+        effect: similar && html`Did you mean <button class="link" data-query=${similar}>${similar}</button>?`,
+    };
+}

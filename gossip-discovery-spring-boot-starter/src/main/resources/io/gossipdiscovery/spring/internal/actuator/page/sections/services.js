@@ -1,0 +1,70 @@
+/* The section "Services". Few instances get a column for each service, more of them a table. */
+
+import { reasonText, stateText } from '../facts/states.js';
+import { compareNames } from '../facts/text.js';
+import { html, memoize } from '../lib/draw.js';
+import { drawServiceColumns } from './service-columns.js';
+import { drawServiceTable } from './service-table.js';
+
+/** @import { AbsentService, Instance, Layout, Row, View } from '../types.js' */
+
+const MAX_FEW = 12;
+const MAX_SOME = 200;
+
+/**
+ * @param {Instance[]} instances
+ * @param {AbsentService[]} absent
+ * @returns {Layout}
+ */
+export function layoutFor(instances, absent) {
+    const count = instances.length + absent.filter(it => !it.instances.length).length;
+    if (count <= MAX_FEW) {
+        return 'few';
+    }
+    return count <= MAX_SOME ? 'some' : 'many';
+}
+
+/** @param {View} view */
+export function drawServices(view) {
+    const rows = rowsOf(view.instances, view.absent);
+    return view.layout === 'few'
+        ? drawServiceColumns(view, rows)
+        : drawServiceTable(
+              rows,
+              view.cluster,
+              view.layout,
+              view.shown,
+              view.isPointerOverTiles,
+              view.showsAllServices,
+          );
+}
+
+/**
+ * Returns [service, instances] by name. Members without a service come last.
+ *
+ * @type {(instances: Instance[], absent: AbsentService[]) => Row[]}
+ */
+const rowsOf = memoize((instances, absent) => {
+    const rows = Map.groupBy(instances, it => it.service);
+    absent.forEach(({ name }) => rows.set(name, rows.get(name) ?? []));
+    return [...rows].sort(([a], [b]) => Number(!a) - Number(!b) || compareNames(a, b));
+});
+
+/**
+ * Draws what a small tile stands for, at the position in `view.hint`.
+ *
+ * @param {View} view
+ */
+export function drawTooltip({ cluster, now, hint }) {
+    const it = cluster.instances.find(other => other.key === hint?.key);
+    if (!hint || !it) {
+        return null;
+    }
+    const facts = [it.zone && `Zone ${it.zone}`, it.version && `version ${it.version}`, it.endpoint];
+    return html`
+        <div id="tooltip" role="tooltip" style=${{ left: `${hint.left}px`, top: `${hint.top}px` }}>
+            <b>${it.label}</b>, ${stateText(it, now)}<br />
+            ${(it.state !== 'UP' || it.reason) && html`${reasonText([it], now)}<br />`}
+            ${facts.filter(Boolean).join(', ')}
+        </div>`;
+}

@@ -1,0 +1,181 @@
+/* The types that several modules share. Times and durations are numbers of milliseconds. */
+
+import type * as json from './endpoint.js';
+
+/** An answer of the endpoint, completed with the fields that only an earlier answer had. */
+export type Report = json.ClusterDescriptor &
+    Required<Pick<json.ClusterDescriptor, 'members' | 'services' | 'absent' | 'events'>>;
+
+export interface Member extends Omit<json.MemberDescriptor, 'started' | 'since' | 'disagreesSince'> {
+    started: number;
+    since?: number;
+    disagreesSince?: number;
+}
+
+export interface Instance extends Omit<json.InstanceDescriptor, 'since'> {
+    service: string; // empty for a member that only calls others
+    member: Member;
+    name: string; // what links use
+    label: string; // what people read
+    key: string; // unique in the cluster
+    endpoint: string; // host and port
+    zone: string;
+    region: string;
+    started: number;
+    since?: number;
+    isLatest: boolean; // whether it has the latest version of its service
+    text?: string; // what the search looks at
+}
+
+/** A service without a running instance. */
+export interface AbsentService extends Omit<json.ServiceDescriptor, 'since' | 'failingSince'> {
+    since?: number;
+    failingSince?: number;
+}
+
+export interface ClusterEvent extends Omit<json.EventDescriptor, 'at'> {
+    at: number;
+}
+
+/** A report, prepared for drawing. */
+export interface Cluster {
+    name: string;
+    self: Member;
+    members: Member[];
+    live: Member[];
+    others: Member[]; // the live members but this node
+    hasNewcomers: boolean;
+    instances: Instance[];
+    services: string[]; // the names, also of the absent ones
+    absent: AbsentService[];
+    zones: string[];
+    isOnOneMachine: boolean;
+    events: ClusterEvent[];
+}
+
+/** How the page shows a state of an instance. */
+export interface State {
+    label: string;
+    shape: string;
+    isPlanned?: boolean;
+    isNotReplying?: boolean;
+    isLost?: boolean;
+}
+
+export type Row = [service: string, instances: Instance[]];
+
+export type Layout = 'few' | 'some' | 'many';
+
+/** The change of a service to another version. */
+export interface Rollout {
+    service: string;
+    from?: string;
+    to: string;
+    began: number;
+    ended?: number;
+    done: number; // instances that are up with the new version
+    total: number; // instances that are up
+    starts: number[]; // when each of the done instances got ready
+}
+
+/** A line of the section "Last hour". */
+export interface Entry {
+    at: number;
+    shape: string;
+    name: string;
+    text: string;
+    show?: string; // the member that a click shows
+    find?: string; // what a click searches for
+}
+
+/** The top of the page. */
+export interface Sentence {
+    fact: string | Drawing;
+    effect?: string | Drawing;
+    isAlarm?: boolean; // whether calls fail, or are likely to
+}
+
+/** An observation that led to the status of a member. */
+export interface Step extends Omit<json.StepDescriptor, 'at'> {
+    at: number;
+    millis: number; // 0 unless the step is a probe
+    by: string[]; // empty unless the step is a report
+}
+
+/** A step in words. */
+export interface Line {
+    text: string;
+    color?: string;
+    at?: number;
+    after?: number; // time since the first step
+}
+
+export interface Phase {
+    name: string;
+    color: string;
+    millis: number;
+}
+
+export interface Hint {
+    text: string;
+    isCause?: boolean;
+}
+
+/** The content of the panel that explains one instance. */
+export interface Panel {
+    it?: Instance;
+    title: string;
+    subtitle: string;
+    affected: string;
+    hints: Hint[];
+    phases: Phase[];
+    steps: Line[];
+    facts: string[][]; // each is a name and a value
+}
+
+/** The latest request about one member, and the latest answer about it. */
+export interface Details<Answer> {
+    isFor: string;
+    askedAt: number; // on the clock of the browser
+    version?: string; // of the report at that time
+    answer?: Answer;
+}
+
+/** The settings of all members. There is no answer while the node asks them. */
+export interface Settings {
+    at: number;
+    answer?: json.SettingsComparison;
+}
+
+/** Everything that the page knows. */
+export interface Page {
+    query: string;
+    shown: string; // the member in the panel
+    comparedWith: string;
+    report?: Report; // the latest answer of the endpoint
+    cluster?: Cluster;
+    receivedAt: number; // when the answer came, on the clock of the browser
+    failedSince?: number; // since when this node does not answer, on the clock of the node
+    failure: string; // why it does not answer, if that is known
+    explanation?: Details<json.ExplanationDescriptor>; // what this node knows about the shown member
+    comparison?: Details<json.DifferencesDescriptor>; // what another member sees differently
+    settings?: Settings; // if the reader asked for them
+    hint?: { key?: string; left: number; top: number }; // the instance that the tooltip describes, and its position
+    layout?: Layout; // of the services
+    isPointerOverTiles: boolean;
+    showsAllServices: boolean;
+    showsAllEntries: boolean;
+}
+
+/** What the sections draw: the page after the first answer, and what follows from it. */
+export interface View extends Omit<Page, 'comparedWith'> {
+    report: Report;
+    cluster: Cluster;
+    layout: Layout;
+    now: number; // on the clock of the node
+    instances: Instance[]; // those that match the query
+    absent: AbsentService[]; // those that match the query
+    rollouts: Rollout[];
+    entries: Entry[];
+    comparedWith?: string;
+}

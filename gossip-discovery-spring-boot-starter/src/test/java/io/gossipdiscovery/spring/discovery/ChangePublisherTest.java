@@ -1,0 +1,148 @@
+package io.gossipdiscovery.spring.discovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.routing.Router;
+import io.gossipdiscovery.spring.internal.discovery.ChangePublisher;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+class ChangePublisherTest {
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Instance CART = Instance.of("cart", "cart-1", "127.0.0.1", 8080);
+
+    private final SingleNode single = new SingleNode();
+    private final List<Object> events = new CopyOnWriteArrayList<>();
+    private final ChangePublisher publisher =
+            new ChangePublisher(single.node, this::receive, Router.create());
+
+    @BeforeEach
+    void start() {
+        publisher.start();
+    }
+
+    @AfterEach
+    void close() {
+        publisher.stop();
+        single.close();
+    }
+
+    @Test
+    void anotherNodeJoinsAndLeaves() {
+        GossipConfig config =
+                GossipConfig.local()
+                        .cluster(single.node.config().cluster())
+                        .seeds(single.node.discovery().self().address().toString());
+        try (GossipDiscovery other = GossipDiscovery.start(config)) {
+            await().atMost(LIMIT).until(() -> members().size() == 1);
+            await().atMost(LIMIT).until(() -> other.members().size() == 2);
+            other.leave(LIMIT);
+            await().atMost(LIMIT).until(() -> members().size() == 2);
+        }
+
+        assertThat(members().get(0).before()).isNull();
+        assertThat(members().get(0).after().status()).isEqualTo(MemberStatus.ALIVE);
+        assertThat(members().get(1).before()).isNotNull();
+        assertThat(members().get(1).after().status()).isEqualTo(MemberStatus.LEFT);
+    }
+
+    @Test
+    void aServiceAppearsChangesAndDisappears() {
+        register(CART);
+        await().atMost(LIMIT).until(() -> services().size() == 1);
+        register(CART.withVersion("2"));
+        await().atMost(LIMIT).until(() -> services().size() == 2);
+        register(CART.withStatus(InstanceStatus.OUT_OF_SERVICE));
+        await().atMost(LIMIT).until(() -> services().size() == 3);
+
+        List<ServiceInstance> first = List.of(new GossipServiceInstance(CART));
+        List<ServiceInstance> second = List.of(new GossipServiceInstance(CART.withVersion("2")));
+        assertThat(services())
+                .containsExactly(
+                        new ServiceInstancesChangedEvent("cart", List.of(), first),
+                        new ServiceInstancesChangedEvent("cart", first, second),
+                        new ServiceInstancesChangedEvent("cart", second, List.of()));
+    }
+
+    @Test
+    void eachChangeHasAHeartbeatWithANewValue() {
+        register(CART);
+        await().atMost(LIMIT).until(() -> services().size() == 1);
+        awaitHeartbeat();
+        int before = heartbeats().size();
+        register(CART.withVersion("2"));
+        await().atMost(LIMIT).until(() -> heartbeats().size() > before);
+
+        assertThat(heartbeats()).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void withoutAChangeThereIsNoEvent() {
+        register(CART);
+        await().atMost(LIMIT).until(() -> services().size() == 1);
+        awaitHeartbeat();
+        int before = heartbeats().size();
+
+        register(CART);
+        register(CART.withVersion("2"));
+        await().atMost(LIMIT).until(() -> services().size() == 2);
+
+        await().atMost(LIMIT).until(() -> heartbeats().size() == before + 1);
+    }
+
+    @Test
+    void eventsGoOnAfterAListenerFailed() {
+        register(Instance.of("cart", "fails", "127.0.0.1", 8080));
+        await().atMost(LIMIT).until(() -> services().size() == 1);
+
+        register(CART);
+
+        await().atMost(LIMIT).until(() -> services().size() == 2);
+    }
+
+    /** Waits for the heartbeat that follows the event of a changed service. */
+    private void awaitHeartbeat() {
+        await().atMost(LIMIT).until(() -> events.get(events.size() - 1) instanceof HeartbeatEvent);
+    }
+
+    private void receive(Object event) {
+        events.add(event);
+        if (event.toString().contains("fails")) {
+            throw new IllegalStateException("on purpose");
+        }
+    }
+
+    private void register(Instance instance) {
+        single.node.discovery().register(instance);
+    }
+
+    private List<MemberChangedEvent> members() {
+        return of(MemberChangedEvent.class);
+    }
+
+    private List<ServiceInstancesChangedEvent> services() {
+        return of(ServiceInstancesChangedEvent.class);
+    }
+
+    private List<Object> heartbeats() {
+        return of(HeartbeatEvent.class).stream().map(HeartbeatEvent::getValue).toList();
+    }
+
+    private <E> List<E> of(Class<E> type) {
+        return events.stream().filter(type::isInstance).map(type::cast).toList();
+    }
+}

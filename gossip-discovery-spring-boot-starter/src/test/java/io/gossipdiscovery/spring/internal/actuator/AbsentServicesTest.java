@@ -1,0 +1,168 @@
+package io.gossipdiscovery.spring.internal.actuator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.jayway.jsonpath.JsonPath;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.spring.Applications;
+import io.gossipdiscovery.spring.Settings;
+import io.gossipdiscovery.spring.internal.node.ConfigMapping;
+import io.gossipdiscovery.spring.node.GossipNode;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.http.MediaType;
+import org.springframework.web.client.RestClient;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The endpoint answers for services, also if they have no instance. */
+@TestInstance(Lifecycle.PER_CLASS)
+class AbsentServicesTest {
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+
+    private final Applications applications = new Applications();
+    private final List<GossipDiscovery> nodes = new ArrayList<>();
+    private ConfigurableApplicationContext gateway;
+
+    @BeforeAll
+    void start() {
+        gateway =
+                applications.start(
+                        "gateway",
+                        "management.endpoints.web.exposure.include=gossip",
+                        "spring.cloud.discovery.client.simple.instances.legacy[0].uri=http://127.0.0.1:1");
+    }
+
+    @AfterAll
+    void close() {
+        nodes.forEach(GossipDiscovery::close);
+        applications.close();
+    }
+
+    @Test
+    void aServiceStaysListedAfterAnOrderlyStop() {
+        GossipDiscovery visits = startNode("visits", 8081, 0);
+
+        visits.leave(LIMIT).join();
+
+        awaitField("/visits", "$.state", "NO_INSTANCE");
+        awaitField("/visits", "$.ended[0].cause", "LEFT");
+        awaitField("", "$.services.visits", List.of());
+        awaitField("", "$.absent[?(@.name == 'visits')].state", List.of("NO_INSTANCE"));
+        awaitField("/visits-1", "$.status", "LEFT");
+    }
+
+    @Test
+    void aDeadInstanceIsExplainedAfterAnotherServiceTookItsAddress() {
+        GossipDiscovery vets = startNode("vets", 8082, 0);
+        Address address = vets.self().address();
+        vets.close();
+        awaitField("/vets-1", "$.status", "DEAD");
+
+        startNode("owners", 8083, address.port());
+
+        String explanation = get("/vets-1");
+        assertThat(JsonPath.<String>read(explanation, "$.id")).isEqualTo(vets.self().toString());
+        assertThat(JsonPath.<String>read(explanation, "$.status")).isEqualTo("DEAD");
+        assertThat(JsonPath.<List<String>>read(explanation, "$.steps[*].kind"))
+                .contains("DECLARED_DEAD")
+                .doesNotContain("RESTARTED");
+        awaitField("", "$.services.vets[*].state", List.of("DEAD"));
+        awaitField("/VETS", "$.state", "NO_INSTANCE");
+    }
+
+    @Test
+    void aRestartInPlaceLeavesNoDeadInstance() {
+        GossipDiscovery first = startNode("carts", 8084, 0);
+        first.close();
+        awaitField("/carts", "$.instances[*].state", List.of("DEAD"));
+
+        startNode("carts", 8085, first.self().address().port());
+
+        awaitField("/carts", "$.instances[*].port", List.of(8085));
+    }
+
+    @Test
+    void aServiceSaysWhyItsInstancesGetNoCalls() {
+        GossipDiscovery stock = startNode("stock", 8086, 0);
+
+        stock.register(stock.registered().get(0).withStatus(InstanceStatus.DOWN));
+
+        awaitField("/stock", "$.state", "NOT_CALLABLE");
+        awaitField("/stock", "$.instances[*].reason", List.of("NOT_UP"));
+    }
+
+    @Test
+    void aCalledNameThatNeverExistedIsListedWithSimilarNames() {
+        String version = JsonPath.read(get(""), "$.version");
+
+        assertThatThrownBy(() -> Applications.call(gateway, "gatewai"))
+                .hasMessageContaining("gatewai");
+
+        String report = get("?version=" + version);
+        assertThat(JsonPath.<List<Object>>read(report, "$.services.gatewai")).isEmpty();
+        awaitField("/gatewai", "$.state", "UNKNOWN");
+        awaitField("/gatewai", "$.similar", List.of("gateway"));
+    }
+
+    @Test
+    void aServiceOfAnotherRegistryIsNoOutage() throws IOException {
+        gateway.getBean(LoadBalancerClient.class).execute("legacy", instance -> "answer");
+
+        awaitField("/legacy", "$.state", "OTHER_REGISTRY");
+
+        GossipDiscovery migrated = startNode("legacy", 8087, 0);
+        migrated.register(migrated.registered().get(0).withStatus(InstanceStatus.DOWN));
+        awaitField("/legacy", "$.instances[*].state", List.of("DOWN"));
+        awaitField("", "$.absent[?(@.name == 'legacy')].state", List.of("OTHER_REGISTRY"));
+    }
+
+    /** Starts a node with one instance, and waits until the gateway can call it. */
+    private GossipDiscovery startNode(String service, int port, int gossipPort) {
+        GossipNode seed = gateway.getBean(GossipNode.class);
+        GossipDiscovery node =
+                GossipDiscovery.start(
+                        ConfigMapping.toConfig(
+                                Settings.of(
+                                        "bind.port=" + gossipPort,
+                                        "seeds=" + seed.discovery().self().address(),
+                                        "cluster=" + seed.config().cluster())));
+        nodes.add(node);
+        node.register(Instance.of(service, service + "-1", "127.0.0.1", port));
+        awaitField("/" + service, "$.instances[?(@.callable == true)].port", List.of(port));
+        return node;
+    }
+
+    private void awaitField(String path, String field, Object expected) {
+        await().atMost(LIMIT)
+                .ignoreExceptions() // status 404 until the name is known
+                .untilAsserted(
+                        () ->
+                                assertThat(JsonPath.<Object>read(get(path), field))
+                                        .isEqualTo(expected));
+    }
+
+    private String get(String path) {
+        return RestClient.create()
+                .get()
+                .uri("http://127.0.0.1:" + Applications.port(gateway) + "/actuator/gossip" + path)
+                .accept(MediaType.APPLICATION_JSON)
+                .retrieve()
+                .body(String.class);
+    }
+}

@@ -1,0 +1,65 @@
+package io.gossipdiscovery.spring.internal.actuator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
+
+class ClusterPageTest {
+    private final String html = ClusterPage.html();
+
+    @Test
+    void isOneFile() {
+        assertThat(html)
+                .contains(ClusterPage.read("page.css"), "async function refresh()")
+                .doesNotContain("<script src", "<link rel=\"stylesheet\"")
+                .doesNotContainPattern("@import(?! \\{)") // of CSS; JSDoc has "@import {"
+                .doesNotContainPattern("\\[\\[[\\w/.-]+]]");
+    }
+
+    @Test
+    void containsEveryModule() throws Exception {
+        Path folder = Path.of(ClusterPage.class.getResource("page").toURI());
+        try (Stream<Path> files = Files.walk(folder)) {
+            assertThat(files.map(file -> folder.toUri().relativize(file.toUri()).toString()))
+                    .filteredOn(name -> name.endsWith(".js") && !name.equals("lib/preact-htm.js"))
+                    .isNotEmpty()
+                    .allSatisfy(name -> assertThat(html).contains("modules['" + name + "'] = "));
+        }
+    }
+
+    @Test
+    void allowsOnlyItsOwnScriptsAndStyles() {
+        assertThat(html)
+                .containsPattern(
+                        "default-src 'none'; .*"
+                                + "script-src 'sha256-[^']{44}' 'sha256-[^']{44}'; "
+                                + "style-src 'sha256-[^']{44}'\"");
+    }
+
+    @Test
+    void isSmallerThan50KilobytesCompressed() throws IOException {
+        ByteArrayOutputStream compressed = new ByteArrayOutputStream();
+        try (GZIPOutputStream gzip = new GZIPOutputStream(compressed)) {
+            gzip.write(html.getBytes(StandardCharsets.UTF_8));
+        }
+        assertThat(compressed.size()).isLessThan(50_000);
+    }
+
+    @Test
+    void containsTheLibraryAsPublished() throws Exception {
+        byte[] library = ClusterPage.read("lib/preact-htm.js").getBytes(StandardCharsets.UTF_8);
+        byte[] hash = MessageDigest.getInstance("SHA-256").digest(library);
+        assertThat(ClusterPage.read("lib/preact-htm.LICENSE"))
+                .contains("SHA-256: " + HexFormat.of().formatHex(hash));
+    }
+}

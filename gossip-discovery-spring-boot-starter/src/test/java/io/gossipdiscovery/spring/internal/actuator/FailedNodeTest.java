@@ -1,0 +1,73 @@
+package io.gossipdiscovery.spring.internal.actuator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.internal.node.Network;
+import io.gossipdiscovery.internal.swim.runtime.SwimListener;
+import io.gossipdiscovery.internal.transport.EventLoopThread;
+import io.gossipdiscovery.internal.transport.Transport;
+import io.gossipdiscovery.messaging.UserEvent;
+import io.gossipdiscovery.spring.Applications;
+import io.gossipdiscovery.spring.node.GossipNode;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.health.contributor.Status;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.time.Duration;
+
+class FailedNodeTest {
+    private final Applications applications = new Applications();
+
+    @AfterEach
+    void stop() {
+        applications.close();
+    }
+
+    @Test
+    void healthIsDownUntilTheNodeHasStartedAgain() {
+        var stock =
+                applications.start(
+                        "stock",
+                        new Class<?>[] {Applications.WebApplication.class, Faults.class},
+                        "management.endpoints.web.exposure.include=gossip");
+        GossipHealthIndicator health = stock.getBean(GossipHealthIndicator.class);
+        GossipDiscovery node = stock.getBean(GossipNode.class).discovery();
+        Faults faults = stock.getBean(Faults.class);
+        faults.mayBind = false;
+
+        node.messaging().publish("fail", new byte[0]);
+
+        await().atMost(Duration.ofSeconds(30))
+                .until(() -> health.health().getStatus().equals(Status.DOWN));
+        assertThat(health.health().getDetails().get("reason"))
+                .asString()
+                .contains("OutOfMemoryError");
+        assertThat(stock.getBean(GossipEndpoint.class).report(null, null).self().failure())
+                .isNotNull();
+        faults.mayBind = true;
+        await().atMost(Duration.ofSeconds(30))
+                .until(() -> health.health().getStatus().equals(Status.UP));
+    }
+
+    static class Faults implements SwimListener, Network {
+        volatile boolean mayBind = true;
+
+        @Override
+        public void eventReceived(UserEvent event) {
+            throw new OutOfMemoryError("a test");
+        }
+
+        @Override
+        public Transport bind(EventLoopThread loop, InetAddress ip, int port) throws IOException {
+            if (!mayBind) {
+                throw new IOException("a test");
+            }
+            return SOCKETS.bind(loop, ip, port);
+        }
+    }
+}

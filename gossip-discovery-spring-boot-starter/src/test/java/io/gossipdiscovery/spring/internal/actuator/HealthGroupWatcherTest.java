@@ -1,0 +1,136 @@
+package io.gossipdiscovery.spring.internal.actuator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.spring.Applications;
+import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
+import io.gossipdiscovery.spring.node.GossipNode;
+import io.gossipdiscovery.spring.registration.GossipRegistration;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.health.contributor.Status;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/** The health group of {@code registration.health-group} in a running application. */
+class HealthGroupWatcherTest {
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+
+    private final Applications applications = new Applications();
+
+    @AfterEach
+    void close() {
+        applications.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"DOWN", "OUT_OF_SERVICE"})
+    void callersSeeTheStatusOfTheGroup(String status) {
+        ConfigurableApplicationContext context = start();
+        Database database = context.getBean(Database.class);
+        awaitStatus(context, InstanceStatus.UP);
+
+        database.status = new Status(status);
+        awaitStatus(context, InstanceStatus.valueOf(status));
+        database.status = Status.UP;
+        awaitStatus(context, InstanceStatus.UP);
+    }
+
+    @Test
+    void anUnhealthyInstanceIsNeverUpDuringStartup() {
+        Set<InstanceStatus> seen = ConcurrentHashMap.newKeySet();
+        applications
+                .start("caller")
+                .getBean(GossipNode.class)
+                .discovery()
+                .watch(catalog -> seen.addAll(statuses(catalog)));
+
+        start("test.health=DOWN");
+
+        await().atMost(LIMIT).until(() -> seen.contains(InstanceStatus.DOWN));
+        assertThat(seen).doesNotContain(InstanceStatus.UP);
+    }
+
+    @Test
+    void theStatusOfAnOperatorWins() {
+        ConfigurableApplicationContext context = start("test.health=DOWN");
+        GossipServiceRegistry registry = context.getBean(GossipServiceRegistry.class);
+        GossipRegistration registration = context.getBean(GossipRegistration.class);
+        awaitStatus(context, InstanceStatus.DOWN);
+
+        registry.setStatus(registration, "UP");
+        awaitStatus(context, InstanceStatus.UP);
+        registry.setStatus(registration, "CANCEL_OVERRIDE");
+        awaitStatus(context, InstanceStatus.DOWN);
+    }
+
+    @Test
+    void theGroupIsCheckedAfterARestartOfTheContext() {
+        ConfigurableApplicationContext context = start();
+        awaitStatus(context, InstanceStatus.UP);
+        context.stop();
+        context.getBean(Database.class).status = Status.DOWN;
+
+        context.start();
+
+        awaitStatus(context, InstanceStatus.DOWN);
+    }
+
+    private ConfigurableApplicationContext start(String... properties) {
+        return applications.start(
+                "shop",
+                new Class<?>[] {Applications.WebApplication.class, Checks.class},
+                Stream.concat(
+                                Stream.of(
+                                        "management.endpoint.health.group.callers.include=database",
+                                        "gossip.discovery.registration.health-group=callers"),
+                                Stream.of(properties))
+                        .toArray(String[]::new));
+    }
+
+    private static void awaitStatus(ConfigurableApplicationContext context, InstanceStatus status) {
+        GossipNode node = context.getBean(GossipNode.class);
+        await().atMost(LIMIT).until(() -> statuses(node.catalog()), List.of(status)::equals);
+    }
+
+    private static List<InstanceStatus> statuses(Catalog catalog) {
+        return catalog.all("shop").stream().map(it -> it.instance().status()).toList();
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    static class Checks {
+        @Bean
+        Database database(Environment environment) {
+            return new Database(environment.getProperty("test.health", "UP"));
+        }
+    }
+
+    static final class Database implements HealthIndicator {
+        private volatile Status status;
+
+        Database(String status) {
+            this.status = new Status(status);
+        }
+
+        @Override
+        public Health health() {
+            return Health.status(status).build();
+        }
+    }
+}

@@ -1,0 +1,41 @@
+package io.gossipdiscovery.spring.internal.actuator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.InstanceDescriptor;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.Map;
+
+class ServiceStateTest {
+    @Test
+    void aServiceIsCallableOnlyIfAnInstanceThatGetsCallsReplies() {
+        assertThat(state(called(CallStatus.SUSPECT), called(CallStatus.FROZEN)))
+                .isEqualTo("NO_REPLY");
+        assertThat(state(called(CallStatus.SUSPECT), called(CallStatus.UP))).isEqualTo("CALLABLE");
+    }
+
+    private static String state(InstanceDescriptor... instances) {
+        return ClusterDescriber.state(List.of(instances), null, null).name();
+    }
+
+    private static InstanceDescriptor called(CallStatus state) {
+        return new InstanceDescriptor(
+                "stock-1",
+                "10.0.0.7",
+                8080,
+                false,
+                "",
+                Map.of(),
+                "10.0.0.7:7946",
+                state,
+                null,
+                true,
+                null,
+                null,
+                null,
+                null);
+    }
+}

@@ -1,0 +1,50 @@
+package io.gossipdiscovery.spring.internal.actuator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.gossipdiscovery.spring.Applications;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+
+import java.time.Duration;
+
+/** An application that advertises a wrong address. */
+@ExtendWith(OutputCaptureExtension.class)
+class UnreachedTest {
+    private static final Duration LIMIT = Duration.ofSeconds(40);
+
+    private final Applications applications = new Applications();
+
+    @AfterEach
+    void close() {
+        applications.close();
+    }
+
+    @Test
+    void healthAndLogSaySo(CapturedOutput output) {
+        ConfigurableApplicationContext one = applications.start("one");
+        ConfigurableApplicationContext two =
+                applications.start("two", "gossip.discovery.advertise.address=127.0.0.3");
+
+        await().atMost(LIMIT).until(() -> isUnreached(two));
+
+        // A background thread writes the warning, so it may appear after the health detail.
+        String warning = "Other nodes cannot reach this node at 127.0.0.3:";
+        await().atMost(LIMIT).untilAsserted(() -> assertThat(output).containsOnlyOnce(warning));
+        assertThat(isUnreached(one)).isFalse();
+    }
+
+    private static boolean isUnreached(ConfigurableApplicationContext context) {
+        return Boolean.TRUE.equals(
+                context.getBean(GossipHealthIndicator.class)
+                        .health()
+                        .getDetails()
+                        .get("unreached"));
+    }
+}

@@ -1,0 +1,150 @@
+package io.gossipdiscovery.spring.internal.loadbalancer;
+
+import static io.gossipdiscovery.routing.ConnectionFailure.BROKEN;
+import static io.gossipdiscovery.routing.ConnectionFailure.REFUSED;
+import static io.gossipdiscovery.routing.ConnectionFailure.TIMED_OUT;
+import static io.gossipdiscovery.routing.ConnectionFailure.TLS;
+import static io.gossipdiscovery.routing.ConnectionFailure.UNKNOWN_HOST;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.routing.ConnectionFailure;
+import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpMethod;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.client.HttpServerErrorException;
+import org.springframework.web.client.ResourceAccessException;
+import org.springframework.web.reactive.function.client.WebClientRequestException;
+
+import java.io.EOFException;
+import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.net.BindException;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpTimeoutException;
+import java.nio.channels.AsynchronousCloseException;
+import java.nio.channels.ClosedChannelException;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLHandshakeException;
+
+/** Which exceptions show that the connection to an instance failed. */
+class ClientExceptionsTest {
+    private static final GossipServiceInstance CALLED =
+            new GossipServiceInstance(Instance.of("cart", "cart-1", "127.0.0.1", 8080));
+
+    @ParameterizedTest
+    @MethodSource
+    void theseAreConnectionFailures(Throwable exception, ConnectionFailure failure) {
+        assertThat(ClientExceptions.failureOf(exception, CALLED)).contains(failure);
+    }
+
+    @Test
+    void hostNamesMayHaveUpperCaseLetters() {
+        GossipServiceInstance called =
+                new GossipServiceInstance(Instance.of("cart", "cart-1", "Cart-Host", 8080));
+        ConnectException refused = new ConnectException("Connection refused");
+        assertThat(
+                        ClientExceptions.failureOf(
+                                blocking("http://Cart-Host:8080/port", refused), called))
+                .contains(REFUSED);
+        assertThat(
+                        ClientExceptions.failureOf(
+                                webClient("http://cart-host:8080/port", refused), called))
+                .contains(REFUSED);
+    }
+
+    static Stream<Arguments> theseAreConnectionFailures() {
+        ConnectException refused = new ConnectException("Connection refused");
+        return Stream.of(
+                arguments(refused, REFUSED),
+                arguments(new ConnectException(), REFUSED),
+                arguments(new IOException("Connection refused", refused), REFUSED),
+                arguments(new NoRouteToHostException("No route to host"), REFUSED),
+                arguments(new SocketException("Network is unreachable"), BROKEN),
+                arguments(new SocketTimeoutException("Connect timed out"), TIMED_OUT),
+                arguments(
+                        new SocketTimeoutException(
+                                "Connect to http://127.0.0.1:8080 failed: Connect timed out"),
+                        TIMED_OUT),
+                arguments(new HttpConnectTimeoutException("HTTP connect timed out"), TIMED_OUT),
+                arguments(new ConnectException("Connection timed out"), TIMED_OUT),
+                arguments(webClient("http://127.0.0.1:8080/port", refused), REFUSED),
+                arguments(blocking("http://127.0.0.1:8080/port", refused), REFUSED),
+                arguments(new SocketException("Connection reset"), BROKEN),
+                arguments(new IOException("Connection reset by peer"), BROKEN),
+                arguments(new SocketException("Broken pipe"), BROKEN),
+                arguments(
+                        new IOException(
+                                "HTTP/1.1 header parser received no bytes", new EOFException()),
+                        BROKEN),
+                arguments(new UnknownHostException("cart"), UNKNOWN_HOST),
+                arguments(new SSLHandshakeException("No name matches"), TLS),
+                arguments(new SSLException("Connection reset"), BROKEN),
+                arguments(new ClosedChannelException(), BROKEN),
+                arguments(new PrematureCloseException(), BROKEN));
+    }
+
+    @ParameterizedTest
+    @MethodSource
+    void theseHaveOtherReasons(Throwable failure) {
+        assertThat(ClientExceptions.failureOf(failure, CALLED)).isEmpty();
+    }
+
+    static Stream<Throwable> theseHaveOtherReasons() {
+        ConnectException refused = new ConnectException("Connection refused");
+        return Stream.of(
+                // Slow responses.
+                new SocketTimeoutException("Read timed out"),
+                new IOException("no answer", new SocketTimeoutException("Read timed out")),
+                new HttpTimeoutException("request timed out"),
+                new TimeoutException(),
+                // HTTP responses.
+                new HttpServerErrorException(HttpStatus.SERVICE_UNAVAILABLE),
+                new IOException("unexpected content"),
+                new FileNotFoundException("/error"),
+                // Problems of the caller.
+                new NoRouteToHostException("Cannot assign requested address"),
+                new BindException("Cannot assign requested address"),
+                new SocketException("Too many open files"),
+                new SocketException("Socket closed"),
+                new AsynchronousCloseException(),
+                new IllegalStateException("closed", refused),
+                // Requests to other servers during the call.
+                blocking("http://127.0.0.1:9090/token", refused),
+                webClient("http://127.0.0.1:9090/token", refused),
+                webClient("http://tokens/token", refused));
+    }
+
+    /** Has the message of {@code RestClient}. */
+    private static ResourceAccessException blocking(String uri, IOException cause) {
+        return new ResourceAccessException(
+                "I/O error on GET request for \"" + uri + "\": " + cause.getMessage(), cause);
+    }
+
+    private static WebClientRequestException webClient(String uri, Throwable cause) {
+        return new WebClientRequestException(
+                cause, HttpMethod.GET, URI.create(uri), new HttpHeaders());
+    }
+
+    /** Has the name of Reactor Netty's exception, which has no public constructor. */
+    private static final class PrematureCloseException extends IOException {
+        private static final long serialVersionUID = 1;
+    }
+}

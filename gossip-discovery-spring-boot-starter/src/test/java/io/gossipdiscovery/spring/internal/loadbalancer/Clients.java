@@ -1,0 +1,57 @@
+package io.gossipdiscovery.spring.internal.loadbalancer;
+
+import io.gossipdiscovery.internal.swim.runtime.ProbeResult;
+import io.gossipdiscovery.internal.swim.runtime.SwimListener;
+import io.gossipdiscovery.model.NodeId;
+
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.cloud.client.loadbalancer.LoadBalanced;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.web.client.RestClient;
+import org.springframework.web.client.RestTemplate;
+import org.springframework.web.reactive.function.client.WebClient;
+
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** An application with load-balanced clients of each kind. */
+@Configuration(proxyBeanMethods = false)
+@EnableAutoConfiguration
+class Clients {
+    @Bean
+    @LoadBalanced
+    @SuppressWarnings("removal")
+    RestTemplate restTemplate() {
+        return new RestTemplate();
+    }
+
+    @Bean
+    @LoadBalanced
+    RestClient.Builder restClientBuilder() {
+        return RestClient.builder();
+    }
+
+    @Bean
+    @LoadBalanced
+    WebClient.Builder webClientBuilder() {
+        return WebClient.builder();
+    }
+
+    @Bean
+    Answers answers() {
+        return new Answers();
+    }
+
+    /** Records which nodes answered a probe. */
+    static final class Answers implements SwimListener {
+        final Set<NodeId> from = ConcurrentHashMap.newKeySet();
+
+        @Override
+        public void probeEnded(ProbeResult report) {
+            if (report.isAnswered()) {
+                from.add(report.target());
+            }
+        }
+    }
+}

@@ -1,0 +1,289 @@
+package io.gossipdiscovery.spring.internal.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.assertj.core.api.InstanceOfAssertFactories.type;
+
+import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.config.SecurityMode;
+import io.gossipdiscovery.internal.encryption.EncryptionKey;
+import io.gossipdiscovery.spring.Settings;
+import io.gossipdiscovery.spring.internal.settings.InvalidGossipPropertyException;
+
+import org.assertj.core.api.ThrowableAssertAlternative;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+
+class ConfigMappingTest {
+    private static final String KEY = EncryptionKey.generate();
+
+    @Test
+    void theDefaultsWorkOnOneMachine() {
+        GossipConfig config = map();
+
+        assertThat(config.bind()).isEqualTo(GossipConfig.lan().bind().withPorts(7946, 7955));
+        assertThat(config.seeds())
+                .hasSize(10)
+                .startsWith("127.0.0.1:7946")
+                .endsWith("127.0.0.1:7955");
+        assertThat(config.cluster()).isEqualTo("default");
+        assertThat(config.probe()).isEqualTo(GossipConfig.local().probe());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0", "9000"})
+    void aConfiguredPortKeepsTheDefaultSeeds(String port) {
+        GossipConfig config = map("bind.port=" + port);
+
+        assertThat(config.bind().firstPort()).isEqualTo(Integer.parseInt(port));
+        assertThat(config.bind().lastPort()).isEqualTo(Integer.parseInt(port));
+        assertThat(config.seeds()).hasSize(10).startsWith("127.0.0.1:7946");
+    }
+
+    @Test
+    void anotherLoopbackAddressHasSeedsOnBothAddresses() {
+        assertThat(map("bind.address=127.0.0.2").seeds())
+                .hasSize(20)
+                .doesNotHaveDuplicates()
+                .startsWith("127.0.0.2:7946")
+                .contains("127.0.0.2:7955", "127.0.0.1:7946")
+                .endsWith("127.0.0.1:7955");
+    }
+
+    @Test
+    void loopbackCanBeIpv6() {
+        GossipConfig config = map("bind.address=::1");
+
+        assertThat(config.seeds()).hasSize(10).startsWith("[::1]:7946");
+        assertThat(config.probe()).isEqualTo(GossipConfig.local().probe());
+    }
+
+    @Test
+    void configuredSeedsReplaceTheDefaultSeeds() {
+        assertThat(map("seeds=10.0.0.8:7946, seeds.example:7947,[fd00::8]:7948").seeds())
+                .containsExactly("10.0.0.8:7946", "seeds.example:7947", "[fd00::8]:7948");
+        assertThat(map("seeds[0]=a:1", "seeds[1]=b:2").seeds()).containsExactly("a:1", "b:2");
+    }
+
+    @Test
+    void seedsCanBeNamesRecordsAndFiles() {
+        assertThat(map("seeds=srv:_gossip._udp.example.internal,file:/etc/gossip/seeds").seeds())
+                .containsExactly("srv:_gossip._udp.example.internal", "file:/etc/gossip/seeds");
+        assertThat(map("seeds=dns:shop-gossip").seeds()).containsExactly("shop-gossip:7946");
+        assertThat(map("seeds=dns:shop-gossip", "bind.port=9000").seeds())
+                .containsExactly("shop-gossip:9000");
+        assertThat(map("seeds=dns:shop-gossip", "bind.port=9000", "advertise.port=17").seeds())
+                .containsExactly("shop-gossip:17");
+        refuses("gossip.discovery.seeds[0]", "seeds=dns:shop-gossip", "bind.port=0")
+                .withMessageContaining("names no port");
+    }
+
+    @Test
+    void anEmptyListOfSeedsMeansNoSeeds() {
+        assertThat(map("seeds=").seeds()).isEmpty();
+    }
+
+    @Test
+    void securityModeNoneAllowsOtherAddresses() {
+        GossipConfig config = map("bind.address=10.0.0.7", "security.mode=none");
+
+        assertThat(config.security().mode()).isEqualTo(SecurityMode.NONE);
+        assertThat(config.seeds()).isEmpty();
+        assertThat(config.probe()).isEqualTo(GossipConfig.lan().probe());
+    }
+
+    @Test
+    void aKeyAllowsOtherAddresses() {
+        GossipConfig config = map("bind.address=10.0.0.7", "security.key=" + KEY + ", plain");
+
+        assertThat(config.security().keys()).containsExactly(KEY, "plain");
+        assertThat(config.security().mode()).isEqualTo(SecurityMode.AUTO);
+    }
+
+    @Test
+    void theKeyCanBeInAFile(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("key"), KEY + "\n");
+
+        GossipConfig config = map("bind.address=10.0.0.7", "security.key-file=" + file);
+        assertThat(config.security().keyFile()).isEqualTo(file.toString());
+
+        Files.writeString(file, "\n");
+        refuses("gossip.discovery.security.key-file", "security.key-file=" + file)
+                .satisfies(e -> assertThat(e.fix()).startsWith("There is no key in the file"));
+    }
+
+    @Test
+    void theNodeCanListenOnAllInterfaces() {
+        assertThat(
+                        map(
+                                        "bind.address=0.0.0.0",
+                                        "security.mode=none",
+                                        "advertise.address=10.0.0.7",
+                                        "advertise.port=17946")
+                                .bind())
+                .isEqualTo(
+                        GossipConfig.lan()
+                                .bind()
+                                .withAddress("0.0.0.0")
+                                .withPorts(7946, 7955)
+                                .withAdvertisedAddress("10.0.0.7")
+                                .withAdvertisedPort(17946));
+    }
+
+    @Test
+    void presetsCanBeChosen() {
+        assertThatThrownBy(() -> map("preset=wan")).hasMessageContaining("gossip.discovery.preset");
+        assertThat(map("preset=lan").sync()).isEqualTo(GossipConfig.lan().sync());
+        assertThat(map("bind.address=10.0.0.7", "security.mode=none", "preset=local").suspicion())
+                .isEqualTo(GossipConfig.local().suspicion());
+    }
+
+    @Test
+    void regionAndZoneBecomeLabels() {
+        assertThat(map("region=north", "zone=n1").labels())
+                .isEqualTo(Map.of("region", "north", "zone", "n1"));
+    }
+
+    @Test
+    void configuredTimingsReplaceThoseOfThePreset() {
+        GossipConfig config =
+                map(
+                        "probe.interval=2s",
+                        "probe.health-ceiling=4",
+                        "probe.lifelines=2",
+                        "suspicion.minimum=3s",
+                        "dissemination.fan-out=5",
+                        "suspicion.flap-limit=5",
+                        "sync.forget-after=2h");
+
+        GossipConfig preset = GossipConfig.local();
+        assertThat(config.probe().interval()).isEqualTo(Duration.ofSeconds(2));
+        assertThat(config.probe().healthCeiling()).isEqualTo(4);
+        assertThat(config.probe().lifelines()).isEqualTo(2);
+        assertThat(config.probe().timeout()).isEqualTo(preset.probe().timeout());
+        assertThat(config.suspicion().minimum()).isEqualTo(Duration.ofSeconds(3));
+        assertThat(config.dissemination().fanOut()).isEqualTo(5);
+        assertThat(config.suspicion().flapLimit()).isEqualTo(5);
+        assertThat(config.sync().forgetAfter()).isEqualTo(Duration.ofHours(2));
+        assertThat(config.sync().quiet()).isEqualTo(preset.sync().quiet());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "10.0.0.8",
+                "host",
+                ":7946",
+                "host:",
+                "host:0",
+                "host:65536",
+                "host:x",
+                "::1:7946",
+                "my host:7946",
+                "host/path:7946",
+                "dns:my host",
+                "srv:a b",
+                "file:",
+                "http://host"
+            })
+    void aSeedWithoutHostOrPortIsRefused(String seed) {
+        refuses("gossip.discovery.seeds[1]", "seeds[0]=ok:7946", "seeds[1]=" + seed)
+                .withMessageContaining("'" + seed + "'")
+                .withMessageContaining("host:port");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "bind.address=localhost|bind.address is 'localhost'|such as 127.0.0.1",
+                "bind.address=300.1.1.1|bind.address is '300.1.1.1'|such as 127.0.0.1",
+                "bind.address=10.0.0.7|bind.address is 10.0.0.7|security.mode to 'none'",
+                "bind.address=0.0.0.0|bind.address is 0.0.0.0|security.mode to 'none'",
+                "bind.address=ff02::1|bind.address is ff02:|an IP address of this machine",
+                "bind.port=70000|bind.port is invalid|within these bounds",
+                "advertise.address=10.0.0.7|advertise.address is 10.0.0.7|security.mode",
+                "advertise.address=example.org|advertise.address is 'example.org'|IPv4 or IPv6",
+                "advertise.address=0.0.0.0|advertise.address is 0.0.0.0|at which other nodes",
+                "advertise.address=224.0.0.1|advertise.address is 224.0.0.1, a multicast|address",
+                "advertise.address=::1|advertise.address is ::1, but|'::'",
+                "advertise.port=-1|advertise.port is invalid|within these bounds",
+                "seeds=198.51.100.8:1|bind.address is 127.0.0.1, which only this machine|the seeds",
+                "seeds=[fd00::8]:1|seeds cannot be reached from gossip.discovery.bind|Use IPv4 for",
+                "security.key=secret|security.key is invalid|openssl rand -base64 32",
+                "security.key-file=/none|security.key-file is invalid|Cannot read the file",
+                "cluster=|cluster is invalid|remove it to use the default",
+                "probe.timeout=1ms|probe is invalid: probe.timeout must be|within these bounds",
+                "probe.timeout=400ms|probe is invalid: probe.attempts times probe.timeout|bounds",
+                "suspicion.frozen-timeout=1s|suspicion is invalid: suspicion.frozen-timeout|bounds",
+                "dissemination.packet-bytes=9000|dissemination is invalid|within these bounds",
+                "sync.quiet=1h|sync is invalid: sync.quiet must be|within these bounds",
+                "join.timeout=-1s|join.timeout is PT-1S|500ms",
+                "shutdown.drain=-1s|shutdown.drain is PT-1S|500ms",
+                "registration.port=70000|registration.port is 70000|1 to 65535",
+                "load-balancer.ejection-time=-1s|load-balancer.ejection-time is PT-1S|500ms"
+            })
+    void anInvalidSettingIsRefusedWithTheFix(String setting, String problem, String fix) {
+        assertThatExceptionOfType(InvalidGossipPropertyException.class)
+                .isThrownBy(() -> map(setting))
+                .withMessageStartingWith("gossip.discovery." + problem)
+                .satisfies(refusal -> assertThat(refusal.fix()).contains(fix));
+    }
+
+    @Test
+    void securitySettingsMustNotContradictEachOther() {
+        refuses("gossip.discovery.security", "security.key=" + KEY, "security.mode=none")
+                .satisfies(e -> assertThat(e.fix()).contains("remove one of them"));
+        refuses("gossip.discovery.security", "security.key=" + KEY, "security.key-file=/key")
+                .satisfies(e -> assertThat(e.fix()).contains("remove one"));
+    }
+
+    @Test
+    void anAddressBeyondLoopbackWithoutAKeyIsRefusedWithEachFix() {
+        InvalidGossipPropertyException refusal =
+                catchThrowableOfType(
+                        InvalidGossipPropertyException.class, () -> map("bind.address=10.0.0.7"));
+
+        assertThat(refusal.fix())
+                .contains(
+                        "gossip.discovery.security.key",
+                        "openssl rand -base64 32",
+                        "remove gossip.discovery.bind.address",
+                        "security.mode to 'none'");
+    }
+
+    @Test
+    void noTextContainsTheKey() {
+        String wrong = KEY.substring(1);
+        refuses("gossip.discovery.security.key", "security.key=" + KEY + "," + wrong)
+                .withMessageNotContaining(wrong)
+                .satisfies(e -> assertThat(e.fix()).doesNotContain(wrong));
+        assertThat(Settings.of("security.key=" + KEY).toString()).doesNotContain(KEY);
+        assertThat(map("security.key=" + KEY).toString()).doesNotContain(KEY);
+    }
+
+    private static GossipConfig map(String... settings) {
+        return ConfigMapping.toConfig(Settings.of(settings));
+    }
+
+    private static ThrowableAssertAlternative<InvalidGossipPropertyException> refuses(
+            String property, String... settings) {
+        ThrowableAssertAlternative<InvalidGossipPropertyException> refusal =
+                assertThatExceptionOfType(InvalidGossipPropertyException.class)
+                        .isThrownBy(() -> map(settings))
+                        .withMessageStartingWith(property + " ");
+        refusal.extracting(e -> e.fix(), type(String.class)).isNotNull();
+        return refusal;
+    }
+}

@@ -1,0 +1,171 @@
+package io.gossipdiscovery.spring.internal.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.gossipdiscovery.config.SeedSource;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.spring.Applications;
+import io.gossipdiscovery.spring.CommandLine;
+import io.gossipdiscovery.spring.node.GossipNode;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.ApplicationRunner;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.availability.LivenessState;
+import org.springframework.boot.availability.ReadinessState;
+import org.springframework.boot.context.event.ApplicationStartedEvent;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
+
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** Applications that wait for other nodes at startup. */
+@ExtendWith(OutputCaptureExtension.class)
+class StartupJoinTest {
+    private static final Duration LIMIT = Duration.ofMinutes(2);
+
+    private final Applications applications = new Applications();
+    private final AtomicReference<List<Address>> seeds = new AtomicReference<>(List.of());
+    private final CompletableFuture<ConfigurableApplicationContext> started =
+            new CompletableFuture<>();
+    private final CompletableFuture<List<ServiceInstance>> seenByRunner = new CompletableFuture<>();
+
+    @AfterEach
+    void close() {
+        started.thenAccept(ConfigurableApplicationContext::close);
+        applications.close();
+    }
+
+    @Test
+    void readinessAndRunnersWaitForOtherNodesAndTheirServices() throws Exception {
+        Address stock =
+                applications.start("stock").getBean(GossipNode.class).discovery().self().address();
+        CompletableFuture<ConfigurableApplicationContext> run = run("join.timeout=10m");
+        ConfigurableApplicationContext shop = started.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+        ApplicationAvailability availability = shop.getBean(ApplicationAvailability.class);
+        await().atMost(LIMIT).until(() -> availability.getLivenessState() == LivenessState.CORRECT);
+
+        assertThat(availability.getReadinessState()).isEqualTo(ReadinessState.REFUSING_TRAFFIC);
+        assertThat(Applications.port(shop)).isPositive();
+        assertThat(run).isNotDone();
+        assertThat(seenByRunner).isNotDone();
+
+        seeds.set(List.of(stock));
+
+        assertThat(seenByRunner.get(LIMIT.toSeconds(), TimeUnit.SECONDS)).hasSize(1);
+        run.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+        assertThat(availability.getReadinessState()).isEqualTo(ReadinessState.ACCEPTING_TRAFFIC);
+    }
+
+    @Test
+    void theApplicationContinuesWithoutPeersAfterTheTimeout(CapturedOutput output)
+            throws Exception {
+        ConfigurableApplicationContext shop =
+                run("join.timeout=50ms").get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+
+        assertThat(shop.getBean(ApplicationAvailability.class).getReadinessState())
+                .isEqualTo(ReadinessState.ACCEPTING_TRAFFIC);
+        assertThat(output).containsOnlyOnce("Found no other node within 50 ms");
+    }
+
+    @Test
+    void theApplicationFailsToStartIfItRequiresAnotherNode(CapturedOutput output) {
+        CompletableFuture<ConfigurableApplicationContext> run =
+                run("join.required=true", "join.timeout=50ms", "seeds=127.0.0.1:1");
+
+        assertThat(run).failsWithin(LIMIT);
+        assertThat(started).succeedsWithin(LIMIT).matches(shop -> !shop.isActive());
+        assertThat(output)
+                .containsSubsequence(
+                        "APPLICATION FAILED TO START",
+                        "gossip.discovery.join.required is true, but this node found no other node",
+                        "within 50 ms",
+                        "127.0.0.1:1 (",
+                        "Action:",
+                        "gossip.discovery.seeds");
+    }
+
+    @Test
+    void theDefaultDoesNotWait(CapturedOutput output) {
+        assertThat(run()).succeedsWithin(LIMIT);
+
+        assertThat(output).doesNotContain("Found no other node");
+    }
+
+    @Test
+    void closingTheContextEndsTheWait() throws Exception {
+        CompletableFuture<ConfigurableApplicationContext> run = run("join.timeout=10m");
+
+        await().atMost(LIMIT).until(StartupJoinTest::isWaitingForPeers);
+        started.get(LIMIT.toSeconds(), TimeUnit.SECONDS).close();
+
+        assertThat(run).succeedsWithin(LIMIT);
+    }
+
+    private static boolean isWaitingForPeers() {
+        return Thread.getAllStackTraces().values().stream()
+                .flatMap(Arrays::stream)
+                .filter(frame -> frame.getClassName().equals(StartupJoin.class.getName()))
+                .anyMatch(frame -> frame.getMethodName().equals("run"));
+    }
+
+    /**
+     * Starts an application in a new thread. Its node finds others once there are {@link #seeds}.
+     */
+    private CompletableFuture<ConfigurableApplicationContext> run(String... settings) {
+        SpringApplication application = new SpringApplication(Applications.WebApplication.class);
+        application.setRegisterShutdownHook(false);
+        application.addInitializers(
+                context -> {
+                    SeedSource source = seeds::get;
+                    context.getBeanFactory().registerSingleton("lateSeeds", source);
+                    ApplicationRunner runner =
+                            arguments -> {
+                                if (!context.isClosed()) {
+                                    seenByRunner.complete(
+                                            context.getBean(DiscoveryClient.class)
+                                                    .getInstances("stock"));
+                                }
+                            };
+                    context.getBeanFactory().registerSingleton("caller", runner);
+                });
+        ApplicationListener<ApplicationStartedEvent> listener =
+                event -> started.complete(event.getApplicationContext());
+        application.addListeners(listener);
+        CommandLine arguments =
+                new CommandLine("spring.application.name=shop")
+                        .and(applications.defaults())
+                        .and(
+                                "gossip.discovery.seeds=",
+                                "logging.level.io.gossipdiscovery.spring=info");
+        for (String setting : settings) {
+            arguments.and("gossip.discovery." + setting);
+        }
+        CompletableFuture<ConfigurableApplicationContext> run = new CompletableFuture<>();
+        Thread thread =
+                new Thread(
+                        () -> {
+                            try {
+                                run.complete(application.run(arguments.toArray()));
+                            } catch (RuntimeException e) {
+                                run.completeExceptionally(e);
+                            }
+                        });
+        thread.setDaemon(true);
+        thread.start();
+        return run;
+    }
+}

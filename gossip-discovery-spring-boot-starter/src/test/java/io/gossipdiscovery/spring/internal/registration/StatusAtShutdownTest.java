@@ -1,0 +1,90 @@
+package io.gossipdiscovery.spring.internal.registration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.gossipdiscovery.internal.swim.runtime.SwimListener;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.spring.Applications;
+import io.gossipdiscovery.spring.registration.GossipRegistration;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
+import org.springframework.context.ConfigurableApplicationContext;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/**
+ * Which statuses an instance announces from the moment at which its application is told to stop.
+ */
+class StatusAtShutdownTest {
+    private final Applications applications = new Applications();
+    private final ConfigurableApplicationContext stock =
+            applications.start(
+                    "stock", new Class<?>[] {Applications.WebApplication.class, Announced.class});
+    private final Announced announced = stock.getBean(Announced.class);
+
+    @AfterEach
+    void stop() {
+        applications.close();
+    }
+
+    @Test
+    void anInstanceThatIsUpStaysCallableAsALastResort() {
+        assertThat(statusesAtShutdownFrom(InstanceStatus.UP))
+                .containsExactly(InstanceStatus.DRAINING);
+    }
+
+    @Test
+    void anInstanceThatAnOperatorTookOutStaysOut() {
+        stock.getBean(GossipServiceRegistry.class)
+                .setStatus(stock.getBean(GossipRegistration.class), "OUT_OF_SERVICE");
+
+        assertThat(statusesAtShutdownFrom(InstanceStatus.OUT_OF_SERVICE)).isEmpty();
+    }
+
+    @Test
+    void anInstanceThatRefusesTrafficStaysOut() {
+        AvailabilityChangeEvent.publish(stock, ReadinessState.REFUSING_TRAFFIC);
+
+        assertThat(statusesAtShutdownFrom(InstanceStatus.OUT_OF_SERVICE)).isEmpty();
+    }
+
+    @Test
+    void anUnhealthyInstanceStaysDown() {
+        stock.getBean(GossipAutoServiceRegistration.class).setHealth(InstanceStatus.DOWN);
+
+        assertThat(statusesAtShutdownFrom(InstanceStatus.DOWN)).isEmpty();
+    }
+
+    private List<InstanceStatus> statusesAtShutdownFrom(InstanceStatus first) {
+        await().atMost(Duration.ofSeconds(30)).until(() -> announced.last == first);
+        announced.changes.clear();
+        stock.close();
+        return List.copyOf(announced.changes);
+    }
+
+    static class Announced implements SwimListener {
+        final Queue<InstanceStatus> changes = new ConcurrentLinkedQueue<>();
+        volatile InstanceStatus last;
+
+        @Override
+        public void memberChanged(Member before, Member after) {
+            after.firstInstance()
+                    .map(Instance::status)
+                    .filter(status -> status != last)
+                    .ifPresent(
+                            status -> {
+                                changes.add(status);
+                                last = status;
+                            });
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package io.gossipdiscovery.spring.internal.registration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossipdiscovery.spring.Applications;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+
+import java.util.stream.Stream;
+
+/** Log lines about registration. */
+@ExtendWith(OutputCaptureExtension.class)
+class WhatIsLoggedTest {
+    private final Applications applications = new Applications();
+
+    @AfterEach
+    void close() {
+        applications.close();
+    }
+
+    @Test
+    void anOrdinaryStartAndStopTakesFewLines(CapturedOutput output) {
+        ConfigurableApplicationContext context =
+                start(
+                        "gossip.discovery.instance-id=shop-1",
+                        "logging.level.io.gossipdiscovery=info");
+        int port = Applications.port(context);
+        context.close();
+
+        assertThat(
+                        output.getOut()
+                                .lines()
+                                .filter(line -> line.matches(".* (i\\.g\\.|io\\.gossip).*")))
+                .hasSizeLessThanOrEqualTo(4)
+                .noneMatch(line -> line.contains("WARN"))
+                .anyMatch(
+                        line ->
+                                line.endsWith(
+                                        "Registered shop/shop-1 at http://127.0.0.1:" + port));
+    }
+
+    @Test
+    void aDrainThatSpringWouldCutShortIsWarnedOf(CapturedOutput output) {
+        start(
+                "gossip.discovery.shutdown.drain=3s",
+                "spring.lifecycle.timeout-per-shutdown-phase=2s");
+
+        assertThat(output)
+                .containsOnlyOnce(
+                        "gossip.discovery.shutdown.drain is 3000 ms, but"
+                                + " spring.lifecycle.timeout-per-shutdown-phase ends it after"
+                                + " 2000 ms");
+    }
+
+    private ConfigurableApplicationContext start(String... properties) {
+        return applications.start(
+                "shop",
+                Stream.concat(
+                                Stream.of(properties),
+                                Stream.of("logging.level.io.gossipdiscovery.spring=info"))
+                        .toArray(String[]::new));
+    }
+}

@@ -1,0 +1,193 @@
+package io.gossipdiscovery.spring.registration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.awaitility.Awaitility.await;
+
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.spring.Applications;
+import io.gossipdiscovery.spring.internal.registration.RunnerWarning;
+import io.gossipdiscovery.spring.node.GossipNode;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.ApplicationArguments;
+import org.springframework.boot.ApplicationRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.cloud.context.environment.EnvironmentManager;
+import org.springframework.cloud.context.restart.RestartEndpoint;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.Callable;
+
+/** What an application announces follows its code, its settings and its servers. */
+@ExtendWith(OutputCaptureExtension.class)
+class ChangingRegistrationTest {
+    private static volatile Callable<Boolean> hasWarned;
+
+    private final Applications applications = new Applications();
+
+    @AfterEach
+    void close() {
+        applications.close();
+    }
+
+    @Test
+    void eachChangeOfTheMapIsAnnounced() {
+        ConfigurableApplicationContext shop =
+                applications.start("shop", "spring.application.version=");
+        Map<String, String> metadata = shop.getBean(GossipRegistration.class).getMetadata();
+
+        metadata.putAll(Map.of("a", "1", "b", "2", "c", "3"));
+        metadata.remove("a");
+        metadata.keySet().removeIf(key -> key.startsWith("management"));
+        metadata.replaceAll((key, value) -> value + "0");
+        metadata.merge("c", "!", String::concat);
+
+        assertThat(announced(shop).metadata())
+                .isEqualTo(Map.of("b", "20", "c", "30!"))
+                .isEqualTo(metadata);
+    }
+
+    @Test
+    void aChangeThatIsTooLargeHasNoEffect() {
+        ConfigurableApplicationContext shop = applications.start("shop");
+        Map<String, String> metadata = shop.getBean(GossipRegistration.class).getMetadata();
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(
+                        () -> {
+                            for (int i = 0; i < 1000; i++) {
+                                metadata.put("key-" + i, "x".repeat(1000));
+                            }
+                        });
+
+        assertThat(shop.getBean(GossipRegistration.class).instance()).isEqualTo(announced(shop));
+    }
+
+    @Test
+    void aRefreshKeepsIdStatusAndWhatTheCodeHasChanged() {
+        ConfigurableApplicationContext shop =
+                applications.start("shop", "gossip.discovery.metadata.old=1");
+        shop.getBean(GossipRegistration.class).getMetadata().put("docs", "/v3");
+        shop.getBean(GossipRegistration.class).getMetadata().remove("old");
+        Instance before = announced(shop);
+
+        change(shop, "gossip.discovery.metadata.weight", "9");
+        change(shop, "gossip.discovery.zone", "b");
+
+        assertThat(announced(shop).withMetadata(before.metadata())).isEqualTo(before);
+        assertThat(announced(shop).metadata())
+                .containsAllEntriesOf(Map.of("docs", "/v3", "weight", "9", "zone", "b"))
+                .doesNotContainKey("old");
+    }
+
+    @Test
+    void aRefreshSaysWhatItCannotApply(CapturedOutput output) {
+        ConfigurableApplicationContext shop = applications.start("shop");
+        Instance before = announced(shop);
+
+        change(shop, "gossip.discovery.probe.interval", "3s");
+        change(shop, "gossip.discovery.registration.host", "not a host");
+
+        assertThat(announced(shop))
+                .isEqualTo(before)
+                .isEqualTo(shop.getBean(GossipRegistration.class).instance());
+        assertThat(output)
+                .contains(
+                        "only when the application starts again: [gossip.discovery.probe.interval]")
+                .contains("cannot be used: gossip.discovery.registration.host is 'not a host'");
+    }
+
+    @Test
+    void aPausedApplicationCanBeResumed() {
+        ConfigurableApplicationContext shop =
+                applications.start(
+                        "shop",
+                        "management.endpoints.access.default=unrestricted",
+                        "management.endpoints.web.exposure.include=*");
+
+        assertThat(shop.getBean(RestartEndpoint.PauseEndpoint.class).pause()).isTrue();
+        assertThat(announced(shop).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
+
+        assertThat(shop.getBean(RestartEndpoint.ResumeEndpoint.class).resume()).isTrue();
+        assertThat(announced(shop).status()).isEqualTo(InstanceStatus.UP);
+    }
+
+    @Test
+    void theAddressesOfTheServersAreRegistered() {
+        ConfigurableApplicationContext shop =
+                applications.start(
+                        "shop",
+                        "server.address=127.0.0.5",
+                        "management.server.port=0",
+                        "management.server.address=127.0.0.6");
+
+        assertThat(announced(shop).host()).isEqualTo("127.0.0.5");
+        assertThat(announced(shop).metadata())
+                .containsEntry("management.address", "127.0.0.6")
+                .containsEntry(
+                        "management.port",
+                        shop.getEnvironment().getProperty("local.management.port"));
+        assertThat(Applications.call(shop, "shop")).isEqualTo(Applications.port(shop));
+    }
+
+    /** As after a restore from a checkpoint on another machine. */
+    @Test
+    void aContextThatStartsAgainAnnouncesItsNewAddressAndAnotherId() {
+        ConfigurableApplicationContext shop = applications.start("shop");
+        Instance before = announced(shop);
+
+        shop.stop();
+        TestPropertyValues.of("gossip.discovery.bind.address=127.0.0.7").applyTo(shop);
+        shop.start();
+
+        assertThat(shop.getBean(GossipNode.class).discovery().self().address().host())
+                .isEqualTo("127.0.0.7");
+        assertThat(announced(shop).host()).isEqualTo("127.0.0.7");
+        assertThat(announced(shop).port()).isEqualTo(Applications.port(shop));
+        assertThat(announced(shop).id()).isNotEqualTo(before.id());
+    }
+
+    @Test
+    void aRunnerThatDoesNotReturnIsNamed(CapturedOutput output) {
+        hasWarned = () -> output.getAll().contains("gets no calls yet");
+
+        applications.start(
+                "shop", new Class<?>[] {Applications.WebApplication.class, Endless.class});
+
+        assertThat(output).containsPattern("because (a runner|.*Endless.run) is still running");
+    }
+
+    private static void change(ApplicationContext context, String name, String value) {
+        context.getBean(EnvironmentManager.class).setProperty(name, value);
+    }
+
+    private static Instance announced(ApplicationContext context) {
+        var registered = context.getBean(GossipNode.class).discovery().registered();
+        assertThat(registered).hasSize(1);
+        return registered.get(0);
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    static class Endless implements ApplicationRunner {
+        @Bean
+        static RunnerWarning earlyWarning(ApplicationContext context) {
+            return new RunnerWarning(context, Duration.ofMillis(300));
+        }
+
+        @Override
+        public void run(ApplicationArguments arguments) {
+            await().atMost(Duration.ofSeconds(30)).until(hasWarned);
+        }
+    }
+}

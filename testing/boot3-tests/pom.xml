@@ -1,0 +1,163 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+    <modelVersion>4.0.0</modelVersion>
+
+    <parent>
+        <groupId>io.gossipdiscovery</groupId>
+        <artifactId>gossip-discovery-parent</artifactId>
+        <version>0.1.0-SNAPSHOT</version>
+        <relativePath>../../pom.xml</relativePath>
+    </parent>
+
+    <artifactId>boot3-tests</artifactId>
+
+    <name>boot3-tests</name>
+    <description>Runs integration tests, and the tests of gossip-discovery-test, on Spring Boot 3.</description>
+
+    <properties>
+        <automatic.module.name>io.gossipdiscovery.boot3</automatic.module.name>
+        <spring-boot.version>${boot3.spring-boot.version}</spring-boot.version>
+        <spring-cloud.version>${boot3.spring-cloud.version}</spring-cloud.version>
+        <boot3.original>${project.basedir}/../integration-tests</boot3.original>
+        <!-- Both gateways, each HTTP client, the bus and Devtools. -->
+        <boot3.included>**/GatewayTest.java,**/GatewayRestartTest.java,**/SecondAttemptTest.java,**/BusTest.java,**/DevtoolsTest.java,
+            **/Applications.java,**/Backend.java,**/BootLine.java,**/CallerApplications.java,**/Callers.java,**/Certificate.java,**/Http.java,
+            **/RestartingApplication.java,**/ShopApplication.java,test/resources/**</boot3.included>
+    </properties>
+
+    <dependencies>
+        <dependency>
+            <groupId>io.gossipdiscovery</groupId>
+            <artifactId>gossip-discovery-spring-boot3-starter</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.gossipdiscovery</groupId>
+            <artifactId>gossip-discovery-spring-boot3-cloud-bus</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.gossipdiscovery</groupId>
+            <artifactId>gossip-discovery-test</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>com.github.ben-manes.caffeine</groupId>
+            <artifactId>caffeine</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework.boot</groupId>
+            <artifactId>spring-boot-starter-test</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework.boot</groupId>
+            <artifactId>spring-boot-starter-web</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework.boot</groupId>
+            <artifactId>spring-boot-starter-webflux</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework.boot</groupId>
+            <artifactId>spring-boot-devtools</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework.cloud</groupId>
+            <artifactId>spring-cloud-starter-gateway-server-webflux</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework.cloud</groupId>
+            <artifactId>spring-cloud-starter-gateway-server-webmvc</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework.cloud</groupId>
+            <artifactId>spring-cloud-starter-openfeign</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.github.openfeign</groupId>
+            <artifactId>feign-hc5</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.eclipse.jetty</groupId>
+            <artifactId>jetty-client</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.eclipse.jetty</groupId>
+            <artifactId>jetty-reactive-httpclient</artifactId>
+            <version>4.0.13</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.apache.httpcomponents.core5</groupId>
+            <artifactId>httpcore5-reactive</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework.retry</groupId>
+            <artifactId>spring-retry</artifactId>
+            <scope>test</scope>
+        </dependency>
+    </dependencies>
+
+    <build>
+        <plugins>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-antrun-plugin</artifactId>
+                <executions>
+                    <!-- Only the tests. They run with the published classes, which are compiled with Spring Boot 4. -->
+                    <execution>
+                        <id>copy-tests-of-the-test-module</id>
+                        <phase>process-sources</phase>
+                        <goals>
+                            <goal>run</goal>
+                        </goals>
+                        <configuration>
+                            <target>
+                                <copy todir="${project.build.directory}/copied/test/java">
+                                    <fileset dir="${project.basedir}/../../extensions/test/src/test/java" includes="**/spring/**"/>
+                                </copy>
+                            </target>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <groupId>org.codehaus.mojo</groupId>
+                <artifactId>build-helper-maven-plugin</artifactId>
+            </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-surefire-plugin</artifactId>
+                <configuration>
+                    <skipTests>${boot3.skip}</skipTests>
+                    <!-- ProcessedTest needs a JVM in which Spring has not made its proxy classes yet. -->
+                    <reuseForks>false</reuseForks>
+                    <!-- Spring Boot's test support loads Mockito's agent. With class data sharing, the JVM warns about that. -->
+                    <argLine>${test.jvm} -Xshare:off</argLine>
+                    <systemPropertyVariables>
+                        <!-- No name server is asked, also not for the names that must be unknown. -->
+                        <jdk.net.hosts.file>${boot3.original}/src/test/resources/hosts</jdk.net.hosts.file>
+                    </systemPropertyVariables>
+                    <!-- Only the tests that need these libraries turn them on. -->
+                    <environmentVariables>
+                        <SPRING_CLOUD_GATEWAY_SERVER_WEBFLUX_ENABLED>false</SPRING_CLOUD_GATEWAY_SERVER_WEBFLUX_ENABLED>
+                        <SPRING_CLOUD_GATEWAY_SERVER_WEBMVC_ENABLED>false</SPRING_CLOUD_GATEWAY_SERVER_WEBMVC_ENABLED>
+                        <SPRING_CLOUD_LOADBALANCER_RETRY_ENABLED>false</SPRING_CLOUD_LOADBALANCER_RETRY_ENABLED>
+                    </environmentVariables>
+                </configuration>
+            </plugin>
+        </plugins>
+    </build>
+</project>

@@ -1,0 +1,77 @@
+package io.gossipdiscovery.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossipdiscovery.model.InstanceStatus;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The page answers the first question on call: which services cannot be called? */
+@RequiresChromium
+class ServicesOnThePageTest {
+    private static final String ALARM = "h1.alarm";
+    private static final String CALM = "h1:not(.alarm)";
+
+    private final Cluster cluster = new Cluster(127);
+    private final Browser browser = new Browser();
+
+    @AfterEach
+    void close() {
+        browser.close();
+        cluster.close();
+    }
+
+    @Test
+    void aServiceWithoutInstancesIsTheHeadline() {
+        cluster.start("customers", "4.1.0", 1, 2);
+        cluster.start("vets", "4.1.0", 1, 1);
+        cluster.start("visits", "4.1.0", 1, 1);
+        cluster.awaitCallable(5);
+        browser.open(cluster.url("/actuator/gossip"));
+        browser.await(CALM, "All 4 services are up.");
+
+        cluster.kill("customers-2");
+        browser.await(CALM, "customers-2 died");
+        browser.click("h1 button");
+        browser.await("aside", "How it was detected");
+        browser.click("[data-close]");
+
+        cluster.failToCall("custmers");
+        browser.await(ALARM, "Did you mean customers?");
+
+        cluster.leave("visits-1");
+        browser.await(ALARM, "visits has had no instance since");
+        browser.await("#not-called + ul", "Its last instance, visits-1, stopped");
+
+        cluster.kill("vets-1");
+        browser.await(".large-tiles [data-show='vets-1']", "dead since");
+        cluster.startInPlaceOf("vets-1", "admin", "1.0.0");
+        browser.await(".large-tiles", "admin-1");
+        browser.await(ALARM, "vets and visits have no healthy instance.");
+        assertThat(browser.accessibilityProblems()).isEmpty();
+        browser.click(".large-tiles [data-show='vets-1'] small");
+        browser.await("aside", "Declared dead");
+
+        browser.search("visits");
+        browser.await(ALARM, "visits has had no instance since");
+        assertThat(browser.consoleMessages()).isEmpty();
+    }
+
+    @Test
+    void theStepsToTryDoNotComeBackWhenAClusterShrinks() {
+        cluster.start("stock", "5.0.3", 1, 1);
+        browser.open(cluster.url("/actuator/gossip"));
+        browser.await("main:has(#try-it)", "All 2 services are up.");
+
+        cluster.start("stock", "5.0.3", 2, 5);
+        browser.await(".counts", "6 up");
+        for (int i = 2; i <= 5; i++) {
+            cluster.leave("stock-" + i);
+        }
+        browser.await("main:not(:has(#try-it)) .counts", "2 up");
+
+        cluster.announce("stock-1", InstanceStatus.OUT_OF_SERVICE);
+        browser.await(ALARM, "stock has had no healthy instance");
+    }
+}

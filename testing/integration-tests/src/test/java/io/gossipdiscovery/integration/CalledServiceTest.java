@@ -1,0 +1,40 @@
+package io.gossipdiscovery.integration;
+
+import static io.gossipdiscovery.integration.Callers.SERVICE;
+import static io.gossipdiscovery.integration.Http.LIMIT;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.gossipdiscovery.spring.internal.monitoring.CalledServices;
+import io.gossipdiscovery.spring.internal.monitoring.CalledServices.Found;
+
+import org.junit.jupiter.api.Test;
+
+import java.time.Instant;
+
+/** Each client and gateway tells the cluster page about a call that found no instance. */
+class CalledServiceTest {
+    @Test
+    void eachCallerReportsAServiceWithoutInstances() {
+        try (Callers callers = new Callers("management.endpoints.web.exposure.include=gossip")) {
+            assertThat(callers.byName).isNotEmpty();
+            callers.byName.forEach(CalledServiceTest::assertReported);
+        }
+    }
+
+    private static void assertReported(String name, Callers.Caller caller) {
+        CalledServices called = caller.application().getBean(CalledServices.class);
+        called.add(SERVICE, Found.BY_GOSSIP, Instant.now()); // forgets the previous caller
+
+        assertThat(caller.succeeds("http", "GET", "")).as(name).isFalse();
+
+        await(name)
+                .atMost(LIMIT)
+                .untilAsserted(
+                        () ->
+                                assertThat(called.list(Instant.now()))
+                                        .map(it -> it.service() + " " + it.found())
+                                        .containsExactly(SERVICE + " NOWHERE"));
+    }
+}

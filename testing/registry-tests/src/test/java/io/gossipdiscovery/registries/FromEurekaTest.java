@@ -1,0 +1,7 @@
+package io.gossipdiscovery.registries;
+
+class FromEurekaTest extends Rollouts {
+    FromEurekaTest() {
+        super(Registry.EUREKA);
+    }
+}
