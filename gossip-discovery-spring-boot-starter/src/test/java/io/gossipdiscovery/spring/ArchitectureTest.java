@@ -41,6 +41,7 @@ class ArchitectureTest {
                     List.of("autoconfigure"),
                     List.of("actuator"),
                     List.of("cache", "loadbalancer", "monitoring", "registration"),
+                    List.of("choice"),
                     List.of("migration", "configserver"),
                     List.of("discovery", "events"),
                     List.of("node"),

@@ -6,6 +6,7 @@ import io.gossipdiscovery.internal.node.Network;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.seeds.Seeds;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
+import io.gossipdiscovery.routing.Balancer;
 import io.gossipdiscovery.routing.CallHistory;
 import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
 import io.gossipdiscovery.spring.discovery.InstanceFilter;
@@ -258,7 +259,10 @@ public final class GossipDiscoveryAutoConfiguration {
                                         node,
                                         properties.order(),
                                         filters.orderedStream().toList())),
-                new CallHistory(properties.loadBalancer().ejectionTime()));
+                new CallHistory(properties.loadBalancer().ejectionTime()),
+                new Balancer(
+                        properties.loadBalancer().warmUpTime(node.config().bind().isLoopback()),
+                        Math::random));
     }
 
     @Bean

@@ -69,7 +69,7 @@ public final class GossipLoadBalancerAutoConfiguration {
             ObjectProvider<SslBundles> bundles) {
         return new CallOutcomes(
                 node,
-                routing.history(),
+                routing,
                 resender.getIfAvailable(Resender::new),
                 migration,
                 bundles.getIfUnique());

@@ -1,6 +1,7 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
 import io.gossipdiscovery.spring.internal.actuator.GossipMeters;
+import io.gossipdiscovery.spring.internal.choice.AdaptiveChoicePostProcessor;
 import io.gossipdiscovery.spring.internal.loadbalancer.CallableInstances;
 import io.gossipdiscovery.spring.internal.loadbalancer.GatewayAttempts;
 import io.gossipdiscovery.spring.internal.loadbalancer.Resender;
@@ -10,6 +11,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -33,6 +35,13 @@ import java.util.Objects;
  */
 @Configuration(proxyBeanMethods = false)
 public final class GossipLoadBalancerClientConfiguration {
+
+    @Bean
+    static AdaptiveChoicePostProcessor adaptiveChoice(
+            Environment environment, ConfigurableListableBeanFactory beans) {
+        return new AdaptiveChoicePostProcessor(
+                Objects.requireNonNull(LoadBalancerClientFactory.getName(environment)), beans);
+    }
 
     @Bean
     @Primary

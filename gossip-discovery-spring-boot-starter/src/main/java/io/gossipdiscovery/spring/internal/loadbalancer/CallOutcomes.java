@@ -7,11 +7,14 @@ import io.gossipdiscovery.diagnostics.HistoryEntry;
 import io.gossipdiscovery.diagnostics.HistoryEntry.Kind;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.Subscription;
+import io.gossipdiscovery.routing.Balancer.Outcome;
 import io.gossipdiscovery.routing.CallHistory;
 import io.gossipdiscovery.routing.CallHistory.Failures;
 import io.gossipdiscovery.routing.CallHistory.Target;
 import io.gossipdiscovery.routing.ConnectionFailure;
 import io.gossipdiscovery.routing.Route;
+import io.gossipdiscovery.spring.internal.choice.RunningCalls;
+import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.migration.Migration;
 import io.gossipdiscovery.spring.node.GossipNode;
 
@@ -36,24 +39,32 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /**
- * Receives the outcome of each load-balanced call. If a connection failed, tells the {@link
- * Resender}, and ejects the instance once a {@link ConnectionCheck} has confirmed the failure. Runs
- * on the threads that make the calls, and never blocks them.
+ * Receives the outcome of each load-balanced call, and passes it to the balancer. If a connection
+ * failed, tells the {@link Resender}, and ejects the instance once a {@link ConnectionCheck} has
+ * confirmed the failure. Runs on the threads that make the calls, and never blocks them.
  */
 public final class CallOutcomes implements LoadBalancerLifecycle<Object, Object, ServiceInstance> {
     private static final Logger log = LoggerFactory.getLogger(CallOutcomes.class);
 
+    /** Minimum time between two probes that read timeouts start. */
+    private static final long PROBE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private final GossipNode node;
     private final CallHistory history;
+    private final RunningCalls calls;
     private final Resender resender;
     private final ConnectionCheck check;
     private final Migration migration;
 
     /** The instances for which a check is running. */
     private final Set<Target> checked = ConcurrentHashMap.newKeySet();
+
+    private final AtomicLong probedNanos = new AtomicLong(System.nanoTime() - PROBE_INTERVAL_NANOS);
 
     /**
      * Creates the receiver for one application.
@@ -63,14 +74,15 @@ public final class CallOutcomes implements LoadBalancerLifecycle<Object, Object,
      */
     public CallOutcomes(
             GossipNode node,
-            CallHistory history,
+            ApplicationRouting routing,
             Resender resender,
             Migration migration,
             @Nullable SslBundles bundles) {
         this.migration = migration;
         this.check = new ConnectionCheck(bundles);
         this.node = node;
-        this.history = history;
+        this.history = routing.history();
+        this.calls = new RunningCalls(node, routing.balancer());
         this.resender = resender;
     }
 
@@ -84,9 +96,15 @@ public final class CallOutcomes implements LoadBalancerLifecycle<Object, Object,
     public void onStart(Request<Object> request) {}
 
     @Override
-    public void onStartRequest(Request<Object> request, Response<ServiceInstance> chosen) {
+    public void onStartRequest(
+            Request<Object> request, @Nullable Response<ServiceInstance> chosen) {
         if (request.getContext() instanceof TimedRequestContext context) {
             context.setRequestStartTime(System.nanoTime());
+        }
+        // With Spring's retry, Feign also reports a start if there is no instance.
+        ServiceInstance instance = chosen == null ? null : chosen.getServer();
+        if (instance != null) {
+            calls.start(request, targetOf(instance));
         }
     }
 
@@ -96,16 +114,42 @@ public final class CallOutcomes implements LoadBalancerLifecycle<Object, Object,
         ServiceInstance called = chosen == null ? null : chosen.getServer();
         Request<Object> request = outcome.getLoadBalancerRequest();
         if (called != null && !GatewayAttempts.isReported(request)) {
-            report(called, request, outcome.getThrowable());
+            Throwable exception = outcome.getThrowable();
+            if (exception == null) {
+                answered(called, request, outcome.getClientResponse());
+            } else {
+                failed(called, request, exception);
+            }
         }
     }
 
-    /** Takes the outcome of one attempt. Without an exception, the instance has answered. */
-    void report(ServiceInstance called, Request<Object> request, @Nullable Throwable exception) {
-        if (exception == null) {
+    /** Takes an attempt that has got a response, whatever its status. */
+    void answered(ServiceInstance called, Request<Object> request, @Nullable Object response) {
+        Outcome outcome = RunningCalls.outcomeOf(response);
+        end(called, request, outcome);
+        if (outcome != Outcome.TIMEOUT) {
             history.succeeded(targetOf(called), System.nanoTime());
+        }
+    }
+
+    /** If the instance has not answered in time, its process may be frozen. A probe finds out. */
+    private void end(ServiceInstance called, Request<Object> request, Outcome outcome) {
+        calls.end(request, outcome);
+        if (outcome != Outcome.TIMEOUT) {
             return;
         }
+        long last = probedNanos.get();
+        long now = System.nanoTime();
+        if (now - last >= PROBE_INTERVAL_NANOS && probedNanos.compareAndSet(last, now)) {
+            find(called)
+                    .map(entry -> entry.node().address())
+                    .ifPresent(address -> node.running().ifPresent(it -> it.checkNow(address)));
+        }
+    }
+
+    /** Takes an attempt that has ended with an exception. */
+    void failed(ServiceInstance called, Request<Object> request, Throwable exception) {
+        end(called, request, ClientExceptions.outcomeOf(exception, called));
         ConnectionFailure failure = ClientExceptions.failureOf(exception, called).orElse(null);
         if (failure == null || failure == ConnectionFailure.TLS && !usesTls(called, request)) {
             return;
@@ -158,17 +202,8 @@ public final class CallOutcomes implements LoadBalancerLifecycle<Object, Object,
         }
     }
 
-    /** An instance from another registry's list counts under the address that gossip has for it. */
     Target targetOf(ServiceInstance instance) {
-        return migration
-                .twinOf(instance)
-                .map(twin -> Target.of(twin.instance()))
-                .orElseGet(
-                        () ->
-                                new Target(
-                                        instance.getServiceId(),
-                                        instance.getHost(),
-                                        instance.getPort()));
+        return migration.targetOf(instance);
     }
 
     private boolean isEjected(CatalogEntry entry) {

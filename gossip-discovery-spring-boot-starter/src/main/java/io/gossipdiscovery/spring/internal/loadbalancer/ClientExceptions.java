@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
+import io.gossipdiscovery.routing.Balancer.Outcome;
 import io.gossipdiscovery.routing.ConnectionFailure;
 
 import org.springframework.cloud.client.ServiceInstance;
@@ -50,6 +51,27 @@ final class ClientExceptions {
                     ClientExceptions.class.getClassLoader());
 
     private ClientExceptions() {}
+
+    /** Returns what the balancer learns from the exception. */
+    static Outcome outcomeOf(Throwable exception, ServiceInstance called) {
+        ConnectionFailure failure = failureOf(exception, called).orElse(null);
+        if (failure != null) {
+            return switch (failure) {
+                case REFUSED, UNKNOWN_HOST, TLS -> Outcome.IGNORED; // ejection handles these
+                case TIMED_OUT -> Outcome.TIMEOUT;
+                case BROKEN -> Outcome.ERROR;
+            };
+        }
+        // Each library has a class of its own, such as ReadTimeoutException.
+        Throwable cause = exception;
+        for (int i = 0; cause != null && i < MAX_CAUSES; i++) {
+            if (cause.getClass().getSimpleName().contains("Timeout")) {
+                return Outcome.TIMEOUT;
+            }
+            cause = cause.getCause();
+        }
+        return Outcome.ERROR;
+    }
 
     /** Returns how the connection failed, or empty if the exception has another cause. */
     static Optional<ConnectionFailure> failureOf(Throwable exception, ServiceInstance called) {

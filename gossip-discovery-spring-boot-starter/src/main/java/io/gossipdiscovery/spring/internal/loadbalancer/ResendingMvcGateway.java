@@ -10,6 +10,7 @@ import jakarta.servlet.http.HttpServletRequest;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.DefaultResponse;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.cloud.gateway.server.mvc.common.MvcUtils;
 import org.springframework.cloud.gateway.server.mvc.handler.ProxyExchange;
@@ -49,7 +50,7 @@ public final class ResendingMvcGateway implements ProxyExchange {
             }
             // The load balancer's filter would give the first instance the outcome of the second.
             first.markAsReported();
-            outcomes.report(first.instance(), first.request(), e);
+            outcomes.failed(first.instance(), first.request(), e);
         }
         return resend(request, url, first);
     }
@@ -64,12 +65,13 @@ public final class ResendingMvcGateway implements ProxyExchange {
                         .uri(url)
                         .headers(request.getHeaders());
         request.getResponseConsumers().forEach(second::responseConsumer);
+        outcomes.onStartRequest(first.request(), new DefaultResponse(next));
         try {
             ServerResponse response = sender.exchange(second.build());
-            outcomes.report(next, first.request(), null);
+            outcomes.answered(next, first.request(), response);
             return response;
         } catch (RuntimeException e) {
-            outcomes.report(next, first.request(), e);
+            outcomes.failed(next, first.request(), e);
             throw e;
         }
     }

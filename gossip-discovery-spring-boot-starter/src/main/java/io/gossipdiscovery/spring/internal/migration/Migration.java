@@ -4,6 +4,7 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.model.Subscription;
+import io.gossipdiscovery.routing.CallHistory.Target;
 import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.routing.Router;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
@@ -17,6 +18,7 @@ import org.springframework.context.SmartLifecycle;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -41,6 +43,21 @@ public final class Migration implements SmartLifecycle, AutoCloseable {
     public Migration(GossipNode node, ApplicationRouting routing) {
         this.node = node;
         this.listing = routing.client().router().withInstancesWithoutPort();
+    }
+
+    /**
+     * Returns where a call to an instance counts. One from another registry's list counts under the
+     * address that gossip has for it.
+     */
+    public Target targetOf(ServiceInstance instance) {
+        return twinOf(instance)
+                .map(twin -> Target.of(twin.instance()))
+                .orElseGet(
+                        () ->
+                                new Target(
+                                        Objects.requireNonNullElse(instance.getServiceId(), ""),
+                                        instance.getHost(),
+                                        instance.getPort()));
     }
 
     /** Returns the entry of gossip for an instance from another registry's list. */

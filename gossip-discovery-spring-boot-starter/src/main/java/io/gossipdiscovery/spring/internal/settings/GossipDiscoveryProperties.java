@@ -47,7 +47,7 @@ import java.util.Map;
  *     'GossipEvents'.
  * @param sharedEvictions Names of the caches whose evictions are broadcast to all instances.
  * @param shutdown Time limits at shutdown.
- * @param loadBalancer How the load balancer handles connection failures.
+ * @param loadBalancer How the load balancer chooses an instance, and handles connection failures.
  * @param probe Pings that detect failed members.
  * @param suspicion When an unresponsive member is declared dead.
  * @param dissemination How membership and service updates spread between nodes.
@@ -221,9 +221,34 @@ public record GossipDiscoveryProperties(
      *     as it is. 0 turns this off.
      * @param resend Whether a GET, HEAD or OPTIONS request is sent to another instance, once, if
      *     the client could not connect.
+     * @param choice How an instance is chosen. 'adaptive' prefers instances with few running calls,
+     *     few errors and quick answers. 'round-robin' takes turns. A balancer that the application
+     *     defines is used in both cases.
+     * @param warmUp Time until a new instance gets its full share of the calls. 0 turns this off.
+     *     Default is 60 s, or 0 if the node listens on loopback.
      */
     public record LoadBalancer(
-            @DefaultValue("5s") Duration ejectionTime, @DefaultValue("true") boolean resend) {}
+            @DefaultValue("5s") Duration ejectionTime,
+            @DefaultValue("true") boolean resend,
+            @DefaultValue("adaptive") Choice choice,
+            @Nullable Duration warmUp) {
+
+        /** Returns the length of the warm-up. On one machine, people expect turns at once. */
+        public Duration warmUpTime(boolean isLoopback) {
+            if (warmUp != null) {
+                return warmUp;
+            }
+            return isLoopback ? Duration.ZERO : Duration.ofMinutes(1);
+        }
+    }
+
+    /** How the load balancer chooses among the instances that may get a call. */
+    public enum Choice {
+        /** By running calls, errors and the time of answers. */
+        ADAPTIVE,
+        /** In turn, as Spring Cloud LoadBalancer does by itself. */
+        ROUND_ROBIN
+    }
 
     /**
      * Failure detection: each node regularly probes (pings) other members.

@@ -1,0 +1,134 @@
+package io.gossipdiscovery.routing;
+
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.routing.Averages.Reference;
+import io.gossipdiscovery.routing.CallHistory.Target;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.DoubleSupplier;
+
+/** The calls to the instances of one service. Thread-safe. Locks only if the catalog changes. */
+final class ServiceCalls {
+    /** How long the reference is used before it is computed again. */
+    private static final long REFERENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** An instance whose last answer is older than this is not part of the reference. */
+    private static final long RECENT_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    /** An instance that is not in the catalog is forgotten after this time without a call. */
+    private static final long REMEMBERED_NANOS = TimeUnit.MINUTES.toNanos(10);
+
+    private final DoubleSupplier random;
+    private final Map<Target, InstanceCalls> instances = new ConcurrentHashMap<>();
+    private final AtomicLong turns = new AtomicLong();
+    private final AtomicLong referenceNanos;
+    private volatile Reference reference = Reference.NONE;
+    private volatile @Nullable List<CatalogEntry> entries;
+    private volatile Set<Target> listed = Set.of();
+    private volatile long updatedNanos;
+
+    ServiceCalls(DoubleSupplier random, long nowNanos) {
+        this.random = random;
+        this.referenceNanos = new AtomicLong(nowNanos);
+    }
+
+    void update(List<CatalogEntry> latest, long nowNanos) {
+        // Compare by identity: the catalog reuses a list until an instance changes.
+        if (entries != latest) {
+            replaceEntries(latest, nowNanos);
+        }
+        updatedNanos = nowNanos;
+    }
+
+    private synchronized void replaceEntries(List<CatalogEntry> latest, long nowNanos) {
+        Set<Target> targets = new HashSet<>();
+        for (CatalogEntry entry : latest) {
+            Target target = Target.of(entry.instance());
+            if (!entry.isUp() || !targets.add(target)) {
+                continue;
+            }
+            InstanceCalls calls = instances.get(target);
+            if (calls == null || calls.node != null && !calls.node.equals(entry.node())) {
+                calls = create(nowNanos);
+                if (entries != null) {
+                    // It came after the previous update. If that was long ago, it may be warm.
+                    calls.newSinceNanos = updatedNanos;
+                }
+                instances.put(target, calls);
+            }
+            calls.node = entry.node();
+            calls.usedNanos = nowNanos;
+        }
+        listed = targets;
+        entries = latest;
+        forgetUnused(nowNanos);
+    }
+
+    @Nullable InstanceCalls find(Target target) {
+        return instances.get(target);
+    }
+
+    InstanceCalls callsTo(Target target, long nowNanos) {
+        InstanceCalls calls = instances.get(target);
+        if (calls != null) {
+            return calls;
+        }
+        forgetUnused(nowNanos);
+        return instances.computeIfAbsent(target, key -> create(nowNanos));
+    }
+
+    /** The random turn keeps callers from sending their first call to the same instance. */
+    private InstanceCalls create(long nowNanos) {
+        double turnsOfWarmUp = (instances.size() + 1) / Balancer.FIRST_SHARE;
+        return new InstanceCalls(
+                this, turns.get() - random.getAsDouble() * turnsOfWarmUp, nowNanos);
+    }
+
+    private void forgetUnused(long nowNanos) {
+        instances
+                .entrySet()
+                .removeIf(
+                        it ->
+                                nowNanos - it.getValue().usedNanos > REMEMBERED_NANOS
+                                        && !listed.contains(it.getKey()));
+    }
+
+    long nextTurn() {
+        return turns.incrementAndGet();
+    }
+
+    /** Returns what is usual for this service now. */
+    Reference reference(long nowNanos) {
+        long last = referenceNanos.get();
+        boolean isDue = nowNanos - last >= REFERENCE_NANOS || !reference.hasTime();
+        if (isDue && referenceNanos.compareAndSet(last, nowNanos)) {
+            reference =
+                    Reference.of(
+                            instances.values().stream()
+                                    .map(InstanceCalls::averages)
+                                    .filter(it -> !it.isEmpty())
+                                    .filter(it -> nowNanos - it.lastNanos() < RECENT_NANOS)
+                                    .toList());
+        }
+        return reference;
+    }
+
+    /** Returns whether the service has had a call in the last minutes. */
+    boolean isCalled(long nowNanos) {
+        return instances.values().stream()
+                .anyMatch(it -> it.hasStartedWithin(REMEMBERED_NANOS, nowNanos));
+    }
+
+    /** Returns the number of recent calls to all instances. */
+    double recentCalls(long nowNanos) {
+        return instances.values().stream().mapToDouble(it -> it.recentCalls(nowNanos)).sum();
+    }
+}
