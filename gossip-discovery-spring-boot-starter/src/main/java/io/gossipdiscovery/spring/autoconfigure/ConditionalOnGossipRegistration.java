@@ -10,8 +10,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Matches if this application registers itself: it has a web server or a configured port or
- * service, and no gossip or Spring Cloud property disables registration.
+ * Matches if this application registers itself: it has a server or a configured port or service,
+ * and no gossip or Spring Cloud property disables registration.
  */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)

@@ -7,6 +7,7 @@ import io.gossipdiscovery.model.Visibility;
 import io.gossipdiscovery.spring.internal.node.DaemonThreads;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.node.GossipNode;
+import io.gossipdiscovery.spring.registration.RegisteredServer;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -146,10 +147,10 @@ public final class Drain implements SmartLifecycle {
         return running;
     }
 
-    /** Stops after {@link GossipAutoServiceRegistration} and before the web server. */
+    /** Stops after {@link GossipAutoServiceRegistration} and before the servers. */
     @Override
     public int getPhase() {
-        return DEFAULT_PHASE - 1;
+        return RegisteredServer.PHASE + 1;
     }
 
     private void warnIfPhaseIsShorter() {

@@ -1,0 +1,20 @@
+package io.gossipdiscovery.spring.registration;
+
+import org.springframework.context.SmartLifecycle;
+
+/**
+ * Adds a server that is not the web server, such as a gRPC server, to the instance of this
+ * application. With a bean of this type, the application registers itself also if it has no web
+ * server. The instance then has port 0, until {@link #customize} sets one.
+ *
+ * <p>An auto-configuration that defines the bean must run before {@code
+ * GossipDiscoveryAutoConfiguration}.
+ */
+@FunctionalInterface
+public interface RegisteredServer extends RegistrationCustomizer {
+    /**
+     * The highest lifecycle phase for the server. In this phase or a lower one, it starts before
+     * the application is registered, and stops after callers have moved to other instances.
+     */
+    int PHASE = SmartLifecycle.DEFAULT_PHASE - 2;
+}
