@@ -86,6 +86,9 @@
         <!-- The same for the modules for Spring Boot 3. -->
         <boot3.spring-boot.version>3.5.16</boot3.spring-boot.version>
         <boot3.spring-cloud.version>2025.0.0</boot3.spring-cloud.version>
+        <!-- The same as in Spring Boot's BOM. Written here, because that of Spring Boot 4.0 lacks them. -->
+        <grpc.version>1.84.1</grpc.version>
+        <spring-grpc.version>1.1.2</spring-grpc.version>
         <jmh.version>1.37</jmh.version>
         <archunit.version>1.5.0</archunit.version>
         <picocli.version>4.7.7</picocli.version>
@@ -569,6 +572,7 @@
                 <module>extensions/spring-cloud-bus</module>
                 <module>extensions/spring-boot3-starter</module>
                 <module>extensions/spring-boot3-cloud-bus</module>
+                <module>extensions/grpc</module>
                 <module>extensions/test</module>
                 <module>extensions/cli</module>
                 <module>testing/simulator</module>

@@ -50,6 +50,11 @@
             </dependency>
             <dependency>
                 <groupId>io.gossipdiscovery</groupId>
+                <artifactId>gossip-discovery-grpc</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.gossipdiscovery</groupId>
                 <artifactId>gossip-discovery-test</artifactId>
                 <version>${project.version}</version>
             </dependency>

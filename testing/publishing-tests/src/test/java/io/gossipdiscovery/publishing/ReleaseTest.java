@@ -41,9 +41,18 @@ class ReleaseTest {
     private static final String BUS = "gossip-discovery-spring-cloud-bus";
     private static final String BOOT3_STARTER = "gossip-discovery-spring-boot3-starter";
     private static final String BOOT3_BUS = "gossip-discovery-spring-boot3-cloud-bus";
+    private static final String GRPC = "gossip-discovery-grpc";
     private static final String CLI = "gossip-discovery-cli";
     private static final List<String> WITH_JARS =
-            List.of(CORE, STARTER, CLI, BUS, BOOT3_STARTER, BOOT3_BUS, "gossip-discovery-test");
+            List.of(
+                    CORE,
+                    STARTER,
+                    CLI,
+                    BUS,
+                    BOOT3_STARTER,
+                    BOOT3_BUS,
+                    GRPC,
+                    "gossip-discovery-test");
     private static final List<String> ALL =
             Stream.concat(Stream.of(BOM), WITH_JARS.stream()).toList();
     private static final List<String> JARS = List.of(".jar", "-sources.jar", "-javadoc.jar");

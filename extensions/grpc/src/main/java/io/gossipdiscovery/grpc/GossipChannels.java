@@ -1,0 +1,56 @@
+package io.gossipdiscovery.grpc;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.grpc.internal.InstanceSource;
+import io.gossipdiscovery.routing.Router;
+import io.grpc.ChannelCredentials;
+import io.grpc.Grpc;
+import io.grpc.ManagedChannelBuilder;
+
+import java.util.Optional;
+
+/**
+ * Builds gRPC channels that find their servers through a node. Thread-safe.
+ *
+ * <pre>{@code
+ * ManagedChannel orders = GossipChannels.newBuilder(node, "gossip:///orders", credentials).build();
+ * }</pre>
+ *
+ * <p>A channel calls only instances that announce a gRPC port. That is the metadata {@code
+ * gRPC_port}, or the instance's port if the metadata {@code scheme} is {@code grpc} or {@code
+ * grpcs}. If there is no such instance, calls fail with {@code UNAVAILABLE}.
+ *
+ * <p>Only the credentials decide about TLS. The server's certificate must have the name of the
+ * service as a DNS name.
+ */
+public final class GossipChannels {
+    private GossipChannels() {}
+
+    /**
+     * Returns the builder of a channel whose calls take turns among the instances of a service. To
+     * choose another policy, call {@link ManagedChannelBuilder#defaultLoadBalancingPolicy} on it.
+     *
+     * @param node if it is closed, the channel keeps the last known instances
+     * @param target {@code gossip:///service}, or any other target of gRPC. If it is invalid,
+     *     {@code build} throws an {@link IllegalArgumentException}
+     */
+    public static ManagedChannelBuilder<?> newBuilder(
+            GossipDiscovery node, String target, ChannelCredentials credentials) {
+        return newBuilder(node, Router.create(), target, credentials);
+    }
+
+    /**
+     * Does the same as {@link #newBuilder(GossipDiscovery, String, ChannelCredentials)}, with the
+     * filters of a router.
+     *
+     * @param router is asked after each change of the catalog, on the channel's offload executor.
+     *     Give it no call history, because the end of an ejection is no such change
+     */
+    public static ManagedChannelBuilder<?> newBuilder(
+            GossipDiscovery node, Router router, String target, ChannelCredentials credentials) {
+        Optional<GossipDiscovery> running = Optional.of(node);
+        ManagedChannelBuilder<?> builder = Grpc.newChannelBuilder(target, credentials);
+        new InstanceSource(node::catalog, () -> running, router).addTo(builder);
+        return builder.defaultLoadBalancingPolicy("round_robin");
+    }
+}

@@ -1,0 +1,167 @@
+package io.gossipdiscovery.grpc.internal;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.model.Subscription;
+import io.grpc.EquivalentAddressGroup;
+import io.grpc.NameResolver;
+import io.grpc.Status;
+import io.grpc.StatusOr;
+import io.grpc.SynchronizationContext;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Gives a channel the addresses of a service, and again after each change.
+ *
+ * <p>Has no thread. Look-ups run on the channel's offload executor, one at a time. Everything else
+ * runs in the channel's synchronization context, which guards the fields.
+ */
+final class GossipNameResolver extends NameResolver {
+    /** Time until a look-up that has failed in part or in whole is repeated. */
+    private static final long RETRY_SECONDS = 5;
+
+    private static final Map<String, ?> PICK_FIRST =
+            Map.of("loadBalancingConfig", List.of(Map.of("pick_first", Map.of())));
+
+    private final String service;
+    private final InstanceSource source;
+    private final Args args;
+    private final SynchronizationContext context;
+    private final Executor executor;
+
+    /** Null before the start and after the shutdown. */
+    private @Nullable Listener2 listener;
+
+    private Subscription starts = () -> {};
+    private Subscription changes = () -> {};
+    private Subscription retry = () -> {};
+    private @Nullable GossipDiscovery watched;
+    private @Nullable Addresses last;
+    private boolean isLookingUp;
+    private boolean isOutdated;
+
+    GossipNameResolver(String service, InstanceSource source, Args args) {
+        this.service = service;
+        this.source = source;
+        this.args = args;
+        this.context = args.getSynchronizationContext();
+        this.executor = Objects.requireNonNull(args.getOffloadExecutor(), "offload executor");
+    }
+
+    /**
+     * Returns the name that TLS checks. It is the one that the caller has asked for. If it were the
+     * instance's host, each member could answer for each service with its own certificate.
+     */
+    @Override
+    public String getServiceAuthority() {
+        return service;
+    }
+
+    @Override
+    public void start(Listener2 listener) {
+        this.listener = listener;
+        starts = source.onNodeStarted(() -> context.execute(this::refresh));
+        refresh();
+    }
+
+    @Override
+    public void refresh() {
+        if (listener == null) {
+            return;
+        }
+        isOutdated = isLookingUp;
+        if (!isLookingUp) {
+            isLookingUp = true;
+            executor.execute(
+                    () -> {
+                        Addresses found = lookUp();
+                        context.execute(() -> lookedUp(found));
+                    });
+        }
+    }
+
+    @Override
+    public void shutdown() {
+        listener = null;
+        starts.close();
+        changes.close();
+        retry.close();
+    }
+
+    private Addresses lookUp() {
+        try {
+            return Addresses.of(source.route(service));
+        } catch (Throwable e) { // a filter may throw anything
+            return new Addresses(List.of(), "The look-up failed: " + e, false);
+        }
+    }
+
+    private void lookedUp(Addresses found) {
+        isLookingUp = false;
+        if (listener == null) {
+            return;
+        }
+        if (!found.equals(last)) {
+            publish(listener, found);
+            last = found;
+        }
+        retry.close();
+        if (!found.isComplete()) {
+            retry =
+                    context.schedule(
+                                    this::refresh,
+                                    RETRY_SECONDS,
+                                    TimeUnit.SECONDS,
+                                    args.getScheduledExecutorService())
+                            ::cancel;
+        }
+        source.node().ifPresent(this::watch);
+        if (isOutdated) {
+            refresh();
+        }
+    }
+
+    /** A new watcher is called at once, so no change since the look-up is missed. */
+    private void watch(GossipDiscovery node) {
+        if (node != watched) {
+            watched = node;
+            changes.close();
+            changes = node.watch(node::catalog, any -> context.execute(this::refresh), executor);
+        }
+    }
+
+    private void publish(Listener2 listener, Addresses found) {
+        if (!found.groups().isEmpty()) {
+            listener.onResult(result(found.groups()).build());
+            return;
+        }
+        if (last != null && !last.groups().isEmpty()) {
+            dropConnections(listener);
+        }
+        listener.onError(
+                Status.UNAVAILABLE.withDescription(
+                        "Service '%s' has no instance to call. %s"
+                                .formatted(service, found.problem())));
+    }
+
+    /**
+     * While it has a connection, round_robin ignores errors and empty lists. It would go on calling
+     * the last instance, even one that is out of service. So this changes the policy and at once
+     * changes it back, which gives the channel a new one without connections. Running calls go on.
+     */
+    private void dropConnections(Listener2 listener) {
+        ConfigOrError other = args.getServiceConfigParser().parseServiceConfig(PICK_FIRST);
+        listener.onResult(result(List.of()).setServiceConfig(other).build());
+        listener.onResult(result(List.of()).build());
+    }
+
+    private static ResolutionResult.Builder result(List<EquivalentAddressGroup> groups) {
+        return ResolutionResult.newBuilder().setAddressesOrError(StatusOr.fromValue(groups));
+    }
+}

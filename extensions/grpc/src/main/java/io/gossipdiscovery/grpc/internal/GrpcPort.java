@@ -1,0 +1,44 @@
+package io.gossipdiscovery.grpc.internal;
+
+import io.gossipdiscovery.model.Instance;
+
+import java.util.HashMap;
+import java.util.Map;
+
+/** Reads and writes where an instance serves gRPC. */
+public final class GrpcPort {
+    /** The metadata key that other gRPC libraries for Spring use with Eureka and Consul. */
+    static final String KEY = "gRPC_port";
+
+    private static final String SCHEME = "scheme";
+
+    private GrpcPort() {}
+
+    /** Returns the port, or 0 if the instance announces none or an invalid one. */
+    static int of(Instance instance) {
+        String given = instance.metadata().get(KEY);
+        if (given == null) {
+            return hasGrpcScheme(instance) ? instance.port() : 0;
+        }
+        int port = given.matches("[0-9]{1,5}") ? Integer.parseInt(given) : 0;
+        return port <= 65535 ? port : 0;
+    }
+
+    /** Announces a gRPC server. A gRPC port that the instance already has stays. */
+    public static Instance addTo(Instance instance, int port, boolean hasTls) {
+        Map<String, String> metadata = new HashMap<>(instance.metadata());
+        if (instance.port() == 0) {
+            metadata.put(SCHEME, hasTls ? "grpcs" : "grpc");
+            return instance.withPort(port).withSecure(hasTls).withMetadata(metadata);
+        }
+        if (!hasGrpcScheme(instance)) {
+            metadata.putIfAbsent(KEY, String.valueOf(port));
+        }
+        return instance.withMetadata(metadata);
+    }
+
+    private static boolean hasGrpcScheme(Instance instance) {
+        String scheme = instance.metadata().get(SCHEME);
+        return "grpc".equalsIgnoreCase(scheme) || "grpcs".equalsIgnoreCase(scheme);
+    }
+}

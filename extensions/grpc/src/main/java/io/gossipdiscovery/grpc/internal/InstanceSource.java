@@ -1,0 +1,66 @@
+package io.gossipdiscovery.grpc.internal;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.model.Subscription;
+import io.gossipdiscovery.routing.Route;
+import io.gossipdiscovery.routing.Router;
+import io.grpc.ManagedChannelBuilder;
+import io.grpc.NameResolver;
+
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/**
+ * The node and the router of a channel. Each channel gets them as an argument, because gRPC's
+ * registry of resolvers is shared by all applications in a JVM. Thread-safe.
+ */
+public final class InstanceSource {
+    static final NameResolver.Args.Key<InstanceSource> KEY =
+            NameResolver.Args.Key.create("gossip-discovery");
+
+    private final Supplier<Catalog> catalog;
+    private final Supplier<Optional<GossipDiscovery>> node;
+    private final Router router;
+    private final Set<Runnable> listeners = ConcurrentHashMap.newKeySet();
+
+    /**
+     * Creates a source for any number of channels.
+     *
+     * @param catalog may block while the node joins
+     * @param node returns the running node, and does not block
+     */
+    public InstanceSource(
+            Supplier<Catalog> catalog, Supplier<Optional<GossipDiscovery>> node, Router router) {
+        this.catalog = catalog;
+        this.node = node;
+        // As a filter, so that an instance without gRPC does not displace a draining one with it.
+        this.router = router.withInstancesWithoutPort().withFilter(it -> GrpcPort.of(it) > 0);
+    }
+
+    /** Makes a channel use this source, if its target is {@code gossip:///service}. */
+    public void addTo(ManagedChannelBuilder<?> builder) {
+        builder.setNameResolverArg(KEY, this);
+    }
+
+    /** Tells the channels that another node is running now. */
+    public void nodeStarted() {
+        listeners.forEach(Runnable::run);
+    }
+
+    Subscription onNodeStarted(Runnable listener) {
+        listeners.add(listener);
+        return () -> listeners.remove(listener);
+    }
+
+    Optional<GossipDiscovery> node() {
+        return node.get();
+    }
+
+    /** May block, and passes on the exceptions of filters. */
+    Route route(String service) {
+        return router.route(catalog.get(), service, System.nanoTime());
+    }
+}

@@ -1,0 +1,61 @@
+package io.gossipdiscovery.spring.grpc;
+
+import io.gossipdiscovery.grpc.internal.GrpcPort;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.spring.registration.RegisteredServer;
+
+import org.springframework.context.ApplicationContext;
+import org.springframework.core.Ordered;
+import org.springframework.core.env.Environment;
+import org.springframework.grpc.server.lifecycle.GrpcServerLifecycle;
+import org.springframework.util.ClassUtils;
+
+/** Adds the port of the running gRPC server to the instance of this application. */
+final class RegisteredGrpcServer implements RegisteredServer, Ordered {
+    private static final String SERVLET = "io.grpc.servlet.jakarta.GrpcServlet";
+    private static final String SERVLET_REGISTRATION =
+            "org.springframework.boot.grpc.server.GrpcServletRegistration";
+
+    private final ApplicationContext context;
+
+    RegisteredGrpcServer(ApplicationContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Instance customize(Instance instance) {
+        for (GrpcServerLifecycle server :
+                context.getBeansOfType(GrpcServerLifecycle.class).values()) {
+            // A server in the process or on a Unix domain socket has no port.
+            if (server.isRunning() && server.getPort() > 0) {
+                return GrpcPort.addTo(instance, server.getPort(), hasTls());
+            }
+        }
+        return instance.port() > 0 && isServlet()
+                ? GrpcPort.addTo(instance, instance.port(), instance.secure())
+                : instance;
+    }
+
+    /** Runs first, so that the customizers of the application see the port. */
+    @Override
+    public int getOrder() {
+        return HIGHEST_PRECEDENCE;
+    }
+
+    /** Reads the settings, because a gRPC server does not tell. No channel relies on the answer. */
+    private boolean hasTls() {
+        Environment settings = context.getEnvironment();
+        boolean hasBundle = settings.containsProperty("spring.grpc.server.ssl.bundle");
+        return settings.getProperty("spring.grpc.server.ssl.enabled", Boolean.class, hasBundle);
+    }
+
+    private boolean isServlet() {
+        ClassLoader loader = context.getClassLoader();
+        if (!ClassUtils.isPresent(SERVLET, loader)
+                || !ClassUtils.isPresent(SERVLET_REGISTRATION, loader)) {
+            return false;
+        }
+        Class<?> registration = ClassUtils.resolveClassName(SERVLET_REGISTRATION, loader);
+        return context.getBeanNamesForType(registration).length > 0;
+    }
+}
