@@ -67,6 +67,11 @@
             <optional>true</optional>
         </dependency>
         <dependency>
+            <groupId>io.projectreactor.netty</groupId>
+            <artifactId>reactor-netty-http</artifactId>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
             <groupId>org.springframework</groupId>
             <artifactId>spring-webmvc</artifactId>
             <optional>true</optional>
@@ -115,6 +120,12 @@
         <dependency>
             <groupId>jakarta.servlet</groupId>
             <artifactId>jakarta.servlet-api</artifactId>
+            <optional>true</optional>
+        </dependency>
+        <!-- Only to compile: the settings of the gateway carry its annotations. Surefire leaves it out. -->
+        <dependency>
+            <groupId>jakarta.validation</groupId>
+            <artifactId>jakarta.validation-api</artifactId>
             <optional>true</optional>
         </dependency>
         <dependency>
@@ -215,6 +226,7 @@
                     <classpathDependencyExcludes>
                         <exclude>org.springframework.cloud:spring-cloud-gateway-server-webmvc</exclude>
                         <exclude>org.springframework.cloud:spring-cloud-config-client</exclude>
+                        <exclude>jakarta.validation:jakarta.validation-api</exclude>
                     </classpathDependencyExcludes>
                 </configuration>
             </plugin>

@@ -112,6 +112,11 @@
             <optional>true</optional>
         </dependency>
         <dependency>
+            <groupId>io.projectreactor.netty</groupId>
+            <artifactId>reactor-netty-http</artifactId>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
             <groupId>org.springframework</groupId>
             <artifactId>spring-webmvc</artifactId>
             <optional>true</optional>
@@ -157,6 +162,11 @@
         <dependency>
             <groupId>jakarta.servlet</groupId>
             <artifactId>jakarta.servlet-api</artifactId>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
+            <groupId>jakarta.validation</groupId>
+            <artifactId>jakarta.validation-api</artifactId>
             <optional>true</optional>
         </dependency>
         <dependency>
@@ -240,6 +250,7 @@
                         <exclude>com.google.code.findbugs:jsr305</exclude>
                         <exclude>org.springframework.cloud:spring-cloud-gateway-server-mvc</exclude>
                         <exclude>org.springframework.cloud:spring-cloud-config-client</exclude>
+                        <exclude>jakarta.validation:jakarta.validation-api</exclude>
                     </classpathDependencyExcludes>
                 </configuration>
             </plugin>

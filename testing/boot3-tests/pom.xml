@@ -23,7 +23,8 @@
         <!-- Both gateways, each HTTP client, the bus and Devtools. -->
         <boot3.included>**/GatewayTest.java,**/GatewayRestartTest.java,**/SecondAttemptTest.java,**/BusTest.java,**/DevtoolsTest.java,
             **/Applications.java,**/Backend.java,**/BootLine.java,**/CallerApplications.java,**/Callers.java,**/Certificate.java,**/Http.java,
-            **/RestartingApplication.java,**/ShopApplication.java,test/resources/**</boot3.included>
+            **/RestartingApplication.java,**/ShopApplication.java,**/Authority.java,**/VerifiedNames*.java,
+            test/resources/**</boot3.included>
     </properties>
 
     <dependencies>

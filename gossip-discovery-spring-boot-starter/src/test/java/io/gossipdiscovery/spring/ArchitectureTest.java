@@ -42,7 +42,7 @@ class ArchitectureTest {
                     List.of("actuator"),
                     List.of("cache", "loadbalancer", "monitoring", "registration"),
                     List.of("choice"),
-                    List.of("migration", "configserver"),
+                    List.of("migration", "configserver", "tls"),
                     List.of("discovery", "events"),
                     List.of("node"),
                     List.of("network"),
@@ -93,6 +93,8 @@ class ArchitectureTest {
         noClasses()
                 .that()
                 .resideOutsideOfPackage(ROOT + "autoconfigure")
+                .and()
+                .haveNameNotMatching(".*\\.tls\\.GossipTlsAutoConfiguration.*")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(
@@ -132,6 +134,8 @@ class ArchitectureTest {
     @Test
     void theStarterDoesNotUseTheTransport() {
         noClasses()
+                .that()
+                .doNotHaveSimpleName("ReactorTls") // configures the application's HTTP client
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(

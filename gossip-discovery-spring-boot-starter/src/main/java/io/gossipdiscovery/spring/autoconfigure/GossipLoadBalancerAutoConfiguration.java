@@ -3,10 +3,12 @@ package io.gossipdiscovery.spring.autoconfigure;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.loadbalancer.CallOutcomes;
 import io.gossipdiscovery.spring.internal.loadbalancer.CallableInstances;
+import io.gossipdiscovery.spring.internal.loadbalancer.ConnectionCheck;
 import io.gossipdiscovery.spring.internal.loadbalancer.LoadBalancerDefaults;
 import io.gossipdiscovery.spring.internal.loadbalancer.Resender;
 import io.gossipdiscovery.spring.internal.loadbalancer.ResendingLoadBalancerClient;
 import io.gossipdiscovery.spring.internal.migration.Migration;
+import io.gossipdiscovery.spring.internal.tls.ServiceCertificates;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -43,9 +45,14 @@ public final class GossipLoadBalancerAutoConfiguration {
             GossipNode node,
             ApplicationRouting routing,
             CallOutcomes outcomes,
-            Environment environment) {
+            Environment environment,
+            ObjectProvider<ServiceCertificates> certificates) {
         return new CallableInstances(
-                node, routing, outcomes, LoadBalancerDefaults.replacedCacheTime(environment));
+                node,
+                routing,
+                outcomes,
+                LoadBalancerDefaults.replacedCacheTime(environment),
+                certificates.getIfAvailable() != null);
     }
 
     /** Lets HTTP clients send a safe request to another instance if they cannot connect. */
@@ -66,13 +73,14 @@ public final class GossipLoadBalancerAutoConfiguration {
             ApplicationRouting routing,
             ObjectProvider<Resender> resender,
             Migration migration,
-            ObjectProvider<SslBundles> bundles) {
+            ObjectProvider<SslBundles> bundles,
+            ObjectProvider<ServiceCertificates> certificates) {
         return new CallOutcomes(
                 node,
                 routing,
                 resender.getIfAvailable(Resender::new),
                 migration,
-                bundles.getIfUnique());
+                new ConnectionCheck(bundles.getIfUnique(), certificates.getIfAvailable()));
     }
 
     @Bean

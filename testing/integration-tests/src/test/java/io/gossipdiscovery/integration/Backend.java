@@ -2,6 +2,8 @@ package io.gossipdiscovery.integration;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import org.springframework.boot.ssl.SslBundle;
+
 import java.io.BufferedReader;
 import java.io.EOFException;
 import java.io.IOException;
@@ -18,6 +20,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import javax.net.ServerSocketFactory;
+import javax.net.ssl.SSLServerSocket;
 
 /** An HTTP/1.1 server that records each request as it arrives, and can fail in several ways. */
 final class Backend implements AutoCloseable {
@@ -32,28 +35,36 @@ final class Backend implements AutoCloseable {
     final AtomicInteger handshakes = new AtomicInteger();
 
     private final ServerSocketFactory sockets;
+    private final boolean needsCertificate;
     private volatile ServerSocket server;
     private final Socket refusing = new Socket();
     private final List<Socket> connections = new CopyOnWriteArrayList<>();
     private volatile String status = "200 OK";
     private volatile boolean dies;
+    private volatile boolean hangs;
     private volatile Thread acceptor;
 
     /** A request. Its headers are sorted and in lower case. */
     record Arrival(String line, List<String> headers, String body) {}
 
-    private Backend(ServerSocketFactory sockets) throws IOException {
+    private Backend(ServerSocketFactory sockets, boolean needsCertificate) throws IOException {
+        this.needsCertificate = needsCertificate;
         this.sockets = sockets;
         refusing.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         server = listen(0);
     }
 
     static Backend plain() throws IOException {
-        return new Backend(ServerSocketFactory.getDefault());
+        return new Backend(ServerSocketFactory.getDefault(), false);
     }
 
     static Backend with(Certificate certificate) throws IOException {
-        return new Backend(certificate.server().getServerSocketFactory());
+        return new Backend(certificate.server().getServerSocketFactory(), false);
+    }
+
+    /** Returns a server that accepts only clients with a certificate that the bundle trusts. */
+    static Backend withMutualTls(SslBundle bundle) throws IOException {
+        return new Backend(bundle.createSslContext().getServerSocketFactory(), true);
     }
 
     int port() {
@@ -67,6 +78,10 @@ final class Backend implements AutoCloseable {
 
     void redirectTo(String url) {
         status = "303 See Other\r\nLocation: " + url;
+    }
+
+    void neverAnswer() {
+        hangs = true;
     }
 
     /** Closes all sockets after the next request has arrived, without an answer. */
@@ -89,6 +104,9 @@ final class Backend implements AutoCloseable {
 
     private ServerSocket listen(int port) throws IOException {
         ServerSocket socket = sockets.createServerSocket(port, 0, InetAddress.getLoopbackAddress());
+        if (socket instanceof SSLServerSocket tls) {
+            tls.setNeedClientAuth(needsCertificate);
+        }
         acceptor = new Thread(() -> accept(socket));
         acceptor.start();
         return socket;
@@ -134,7 +152,9 @@ final class Backend implements AutoCloseable {
                 if (dies) {
                     die();
                 }
-                answer(connection, status);
+                if (!hangs) {
+                    answer(connection, status);
+                }
             }
         } catch (IOException closed) {
             // The client has gone, or this server has stopped.

@@ -16,12 +16,12 @@ import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.spring.internal.choice.RunningCalls;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.migration.Migration;
+import io.gossipdiscovery.spring.internal.tls.MaskedInstance;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.ssl.SslBundles;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.CompletionContext;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerLifecycle;
@@ -66,20 +66,15 @@ public final class CallOutcomes implements LoadBalancerLifecycle<Object, Object,
 
     private final AtomicLong probedNanos = new AtomicLong(System.nanoTime() - PROBE_INTERVAL_NANOS);
 
-    /**
-     * Creates the receiver for one application.
-     *
-     * @param bundles the application's certificates, to check those of instances; null if it has
-     *     none
-     */
+    /** Creates the receiver for one application. */
     public CallOutcomes(
             GossipNode node,
             ApplicationRouting routing,
             Resender resender,
             Migration migration,
-            @Nullable SslBundles bundles) {
+            ConnectionCheck check) {
         this.migration = migration;
-        this.check = new ConnectionCheck(bundles);
+        this.check = check;
         this.node = node;
         this.history = routing.history();
         this.calls = new RunningCalls(node, routing.balancer());
@@ -202,8 +197,8 @@ public final class CallOutcomes implements LoadBalancerLifecycle<Object, Object,
         }
     }
 
-    Target targetOf(ServiceInstance instance) {
-        return migration.targetOf(instance);
+    Target targetOf(ServiceInstance chosen) {
+        return migration.targetOf(MaskedInstance.unmask(chosen));
     }
 
     private boolean isEjected(CatalogEntry entry) {
@@ -271,15 +266,16 @@ public final class CallOutcomes implements LoadBalancerLifecycle<Object, Object,
             node.running().ifPresent(running -> addEvent(running, entry.node(), failure));
         }
         String instance = entry.instance().service() + "/" + entry.instance().id();
+        URI uri = MaskedInstance.unmask(called).getUri();
         log.atInfo()
                 .addKeyValue("instance", instance)
-                .addKeyValue("uri", called.getUri())
+                .addKeyValue("uri", uri)
                 .addKeyValue("member", entry.node())
                 .addKeyValue("failure", exception.toString())
                 .log(
                         "Ejected {} at {} for {} s, because a call failed: {}",
                         instance,
-                        called.getUri(),
+                        uri,
                         time.toSeconds(),
                         exception.toString());
         if (failure != ConnectionFailure.BROKEN) {

@@ -1,6 +1,8 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import io.gossipdiscovery.routing.Route;
+import io.gossipdiscovery.routing.Router;
+import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
 import io.gossipdiscovery.spring.internal.migration.MergingDiscoveryClient;
@@ -27,18 +29,28 @@ public final class CallableInstances {
     private final ApplicationRouting routing;
     private final CallOutcomes outcomes;
     private final Duration cacheTime;
+    private final boolean needsTls;
+    private final Router router;
     private final ServiceInstances instances = new ServiceInstances();
 
     /**
      * Creates the wrapper for one application.
      *
      * @param cacheTime how long the load balancer keeps the list of another registry
+     * @param needsTls whether to leave out the instances that announce no TLS
      */
     public CallableInstances(
             GossipNode node,
             ApplicationRouting routing,
             CallOutcomes outcomes,
-            Duration cacheTime) {
+            Duration cacheTime,
+            boolean needsTls) {
+        this.needsTls = needsTls;
+        this.router =
+                needsTls
+                        ? routing.router()
+                                .withFilter(it -> new GossipServiceInstance(it).isSecure())
+                        : routing.router();
         this.cacheTime = cacheTime;
         this.node = node;
         this.routing = routing;
@@ -66,10 +78,12 @@ public final class CallableInstances {
         long now = System.nanoTime();
         if (!found.equals(routing.client().getInstances(service))) {
             List<ServiceInstance> withPort =
-                    found.stream().filter(it -> it.getPort() != 0).toList();
+                    found.stream()
+                            .filter(it -> it.getPort() != 0 && (it.isSecure() || !needsTls))
+                            .toList();
             return routing.history().withoutFailing(withPort, outcomes::targetOf, now);
         }
-        Route route = routing.router().route(node.catalog(), service, now);
+        Route route = router.route(node.catalog(), service, now);
         outcomes.checkEjected(route, now);
         return instances.of(route);
     }

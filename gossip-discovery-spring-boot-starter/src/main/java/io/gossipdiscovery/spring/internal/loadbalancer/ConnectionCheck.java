@@ -2,6 +2,7 @@ package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import io.gossipdiscovery.routing.CallHistory.Target;
 import io.gossipdiscovery.routing.ConnectionFailure;
+import io.gossipdiscovery.spring.internal.tls.ServiceCertificates;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ssl.SslBundles;
@@ -29,7 +30,7 @@ import javax.net.ssl.SSLSocket;
  * <p>The client's exception does not tell. It may be about the target of a redirect, or about the
  * client of a gateway that has aborted its upload.
  */
-final class ConnectionCheck {
+public final class ConnectionCheck {
     /** Checks that run at the same time. At the limit, the client's failure counts unchecked. */
     private static final int MAX_CHECKS = 16;
 
@@ -50,8 +51,17 @@ final class ConnectionCheck {
                     ConnectionCheck::newThread);
 
     private final @Nullable SslBundles bundles;
+    private final @Nullable ServiceCertificates certificates;
 
-    ConnectionCheck(@Nullable SslBundles bundles) {
+    /**
+     * Creates the check for one application.
+     *
+     * @param bundles the application's certificates; null if it has none
+     * @param certificates what clients demand of each service; null if they check no names
+     */
+    public ConnectionCheck(
+            @Nullable SslBundles bundles, @Nullable ServiceCertificates certificates) {
+        this.certificates = certificates;
         this.bundles = bundles;
     }
 
@@ -83,9 +93,13 @@ final class ConnectionCheck {
     }
 
     /**
-     * It is not known what the client trusts, so this tries each SSL bundle and the JVM's default.
+     * Unless clients check the names of services, it is not known what they trust. Then this tries
+     * each SSL bundle and the JVM's default.
      */
     private boolean anyHandshakeSucceeds(Target address) {
+        if (certificates != null) {
+            return handshakeSucceeds(address, certificates.newContext(address.service()));
+        }
         if (bundles != null) {
             for (String name : bundles.getBundleNames()) {
                 if (handshakeSucceeds(address, bundles.getBundle(name).createSslContext())) {

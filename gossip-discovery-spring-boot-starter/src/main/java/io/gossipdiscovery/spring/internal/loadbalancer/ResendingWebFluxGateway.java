@@ -5,6 +5,7 @@ import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.G
 
 import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.spring.internal.loadbalancer.GatewayAttempts.First;
+import io.gossipdiscovery.spring.internal.tls.VerifyingRoutingFilter;
 
 import org.aopalliance.intercept.MethodInterceptor;
 import org.springframework.aop.framework.ProxyFactory;
@@ -53,7 +54,10 @@ public final class ResendingWebFluxGateway implements BeanPostProcessor {
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
         // A subclass may send in another way. A native image cannot define a proxy class.
-        if (bean.getClass() != NettyRoutingFilter.class || NativeDetector.inNativeImage()) {
+        boolean isKnown =
+                bean.getClass() == NettyRoutingFilter.class
+                        || bean.getClass() == VerifyingRoutingFilter.class;
+        if (!isKnown || NativeDetector.inNativeImage()) {
             return bean;
         }
         ProxyFactory proxy = new ProxyFactory(bean);

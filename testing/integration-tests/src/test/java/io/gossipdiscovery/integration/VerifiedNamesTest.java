@@ -1,0 +1,317 @@
+package io.gossipdiscovery.integration;
+
+import static io.gossipdiscovery.integration.Http.LIMIT;
+import static io.gossipdiscovery.integration.VerifiedNamesCallers.BUNDLE;
+import static io.gossipdiscovery.integration.VerifiedNamesCallers.DNS_NAME;
+import static io.gossipdiscovery.integration.VerifiedNamesCallers.URI_NAME;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.integration.VerifiedNamesCallers.Caller;
+import io.gossipdiscovery.integration.VerifiedNamesCallers.Get;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
+import io.gossipdiscovery.spring.node.GossipNode;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.boot.http.client.ClientHttpRequestFactoryBuilder;
+import org.springframework.boot.ssl.SslBundle;
+import org.springframework.boot.ssl.SslBundleRegistry;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.http.client.ClientHttpRequestFactory;
+import org.springframework.http.client.JdkClientHttpRequestFactory;
+import org.springframework.web.client.RestClient;
+import org.springframework.web.reactive.function.client.WebClient;
+
+import java.io.IOException;
+import java.net.http.HttpClient;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Who gets the calls for orders if the caller checks the name in the certificate. */
+@TestInstance(Lifecycle.PER_CLASS)
+class VerifiedNamesTest {
+    private static final String HOST = "127.0.0.1";
+    private static final String ORDERS = "orders";
+
+    private final VerifiedNamesCallers verifying = new VerifiedNamesCallers();
+    private final VerifiedNamesCallers control = new VerifiedNamesCallers();
+    private final List<Backend> backends = new ArrayList<>();
+    private ConfigurableApplicationContext onJdk;
+
+    @BeforeAll
+    void start() {
+        List<String> trust =
+                List.of(
+                        "spring.http.clients.ssl.bundle=shop",
+                        "spring.http.client.ssl.bundle=shop",
+                        "spring.http.reactiveclient.ssl.bundle=shop");
+        onJdk = verifying.addServlet("on JDK", "jdk", with(trust, BUNDLE, URI_NAME));
+        verifying.addServlet(
+                "on Reactor, with a DNS name and Spring Cloud's retry",
+                "reactor",
+                BUNDLE,
+                DNS_NAME,
+                "spring.cloud.loadbalancer.retry.enabled=true");
+        verifying.addReactive(BUNDLE, URI_NAME);
+        control.addServlet("on JDK", "jdk", with(trust));
+    }
+
+    @AfterAll
+    void close() throws IOException {
+        verifying.close();
+        control.close();
+        for (Backend backend : backends) {
+            backend.close();
+        }
+    }
+
+    Stream<String> clients() {
+        return verifying.byName.keySet().stream();
+    }
+
+    Stream<String> controls() {
+        return control.byName.keySet().stream();
+    }
+
+    @ParameterizedTest
+    @MethodSource("clients")
+    void anImpostorGetsNoRequestAndNoCallFails(String client) throws IOException {
+        Caller caller = verifying.byName.get(client);
+        Backend real = tls(Authority.ORDERS);
+        Backend billing = tls(Authority.BILLING);
+        Backend forged = tls(Authority.FORGED);
+        Backend plain = plain();
+        for (Backend impostor : List.of(billing, forged, plain)) {
+            Instance announced = instance(ORDERS, 1, impostor);
+            register(caller, announced, instance(ORDERS, 2, real));
+
+            until(
+                    () -> {
+                        assertThat(caller.status(ORDERS)).isEqualTo(200);
+                        return isEjected(caller, announced) || !impostor.arrivals.isEmpty();
+                    });
+
+            assertThat(impostor.arrivals).isEmpty();
+        }
+        assertThat(real.arrivals).allMatch(it -> it.line().startsWith("GET /orders/a%20b?c=%26 "));
+        if (client.matches(".*(Rest|Web)Client.*")) {
+            assertThat(real.arrivals).allMatch(it -> it.headers().contains("x-last: ran"));
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("clients")
+    void anInstanceWithoutTlsIsNotEvenTried(String client) throws IOException {
+        Caller caller = verifying.byName.get(client);
+        Backend real = tls(Authority.ORDERS);
+        Backend plain = plain();
+        register(caller, instance(ORDERS, 1, plain).withSecure(false), instance(ORDERS, 2, real));
+
+        for (String spelling : List.of(ORDERS, ORDERS, "ORDERS", "ORDERS")) {
+            assertThat(caller.status(spelling)).isEqualTo(200);
+        }
+
+        assertThat(real.arrivals).hasSize(4);
+        assertThat(plain.arrivals).isEmpty();
+        assertThat(plain.handshakes).hasValue(0);
+    }
+
+    @ParameterizedTest
+    @MethodSource("controls")
+    void withoutTheSettingImpostorsGetRequests(String client) throws IOException {
+        Caller caller = control.byName.get(client);
+        Backend plain = plain();
+        Backend billing = tls(Authority.BILLING);
+        register(
+                caller, instance(ORDERS, 1, plain).withSecure(false), instance(ORDERS, 2, billing));
+        boolean trustsBilling = !client.startsWith("Feign"); // it has no setting for a bundle
+
+        until(
+                () -> {
+                    caller.status(ORDERS);
+                    return !plain.arrivals.isEmpty()
+                            && (!billing.arrivals.isEmpty() || !trustsBilling);
+                });
+    }
+
+    @ParameterizedTest
+    @MethodSource("clients")
+    void aConnectionToBillingIsNotUsedForOrders(String client) throws IOException {
+        Caller caller = verifying.byName.get(client);
+        Backend billing = tls(Authority.BILLING);
+        register(
+                caller,
+                instance("billing", 1, billing),
+                instance(ORDERS, 1, billing),
+                instance(ORDERS, 2, billing));
+
+        assertThat(caller.status("billing")).isEqualTo(200);
+        assertThat(caller.status(ORDERS)).isNotEqualTo(200);
+        assertThat(caller.status("billing")).isEqualTo(200);
+
+        assertThat(billing.arrivals).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @MethodSource("clients")
+    void aRedirectIsNotFollowed(String client) throws IOException {
+        Caller caller = verifying.byName.get(client);
+        Backend real = tls(Authority.ORDERS);
+        register(caller, instance(ORDERS, 1, real), instance(ORDERS, 2, real));
+        Backend plain = plain();
+        Backend secure = tls(Authority.ORDERS);
+
+        real.redirectTo("http://" + HOST + ":" + plain.port() + "/");
+        assertThat(caller.status(ORDERS)).isEqualTo(303);
+        real.redirectTo("https://" + HOST + ":" + secure.port() + "/");
+        assertThat(caller.status(ORDERS)).isEqualTo(303);
+
+        assertThat(plain.arrivals).isEmpty();
+        assertThat(secure.arrivals).isEmpty();
+    }
+
+    @ParameterizedTest
+    @MethodSource("clients")
+    void aReloadedBundleAlsoEndsTheUseOfOpenConnections(String client) throws IOException {
+        Caller caller = verifying.byName.get(client);
+        SslBundleRegistry bundles = caller.application().getBean(SslBundleRegistry.class);
+        Backend before = tls(Authority.ORDERS);
+        Backend after = tls(Authority.FORGED);
+        register(caller, instance(ORDERS, 1, before), instance(ORDERS, 2, before));
+        assertThat(caller.status(ORDERS)).isEqualTo(200);
+        try {
+            bundles.updateBundle("shop", Authority.BILLING_THAT_TRUSTS_ONLY_FORGED);
+
+            assertThat(caller.status(ORDERS)).isNotEqualTo(200);
+            register(caller, instance(ORDERS, 1, after), instance(ORDERS, 2, after));
+            assertThat(caller.status(ORDERS)).isEqualTo(200);
+        } finally {
+            bundles.updateBundle("shop", Authority.BILLING);
+        }
+        assertThat(before.arrivals).hasSize(1);
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void aClientThatWasNotPreparedReachesNobody(CapturedOutput output) throws IOException {
+        Backend billing = tls(Authority.BILLING);
+        Caller caller = verifying.byName.get("Boot's RestClient on JDK");
+        register(caller, instance(ORDERS, 1, billing), instance(ORDERS, 2, billing));
+        HttpClient trusting =
+                HttpClient.newBuilder().sslContext(Authority.BILLING.createSslContext()).build();
+        Get own =
+                VerifiedNamesCallers.balanced(
+                        onJdk,
+                        RestClient.builder()
+                                .requestFactory(new JdkClientHttpRequestFactory(trusting)));
+
+        assertThatThrownBy(() -> own.get(ORDERS)).hasStackTraceContaining("UnresolvedAddress");
+
+        assertThat(output).contains("A call to orders was not sent, because its client cannot");
+        assertThat(billing.arrivals).isEmpty();
+    }
+
+    @Test
+    void theApplicationsTimeoutApplies() throws IOException {
+        Backend real = tls(Authority.ORDERS);
+        real.neverAnswer();
+        Caller caller = verifying.byName.get("Boot's RestClient on JDK");
+        register(caller, instance(ORDERS, 1, real), instance(ORDERS, 2, real));
+        ClientHttpRequestFactory factory =
+                onJdk.getBean(ClientHttpRequestFactoryBuilder.class)
+                        .build(ClientSettings.BLOCKING.withReadTimeout(Duration.ofMillis(200)));
+        Get get =
+                VerifiedNamesCallers.balanced(onJdk, RestClient.builder().requestFactory(factory));
+
+        await().atMost(LIMIT)
+                .until(
+                        () ->
+                                new Caller(onJdk, get).status(ORDERS) == 0
+                                        && !real.arrivals.isEmpty());
+    }
+
+    @Test
+    void otherCallsStillCheckTheHost() throws IOException {
+        Backend withAddress = tls(Authority.BILLING);
+        Backend withoutAddress = tls(Authority.ORDERS);
+        RestClient blocking = onJdk.getBean(RestClient.Builder.class).build();
+        WebClient reactive = onJdk.getBean(WebClient.Builder.class).build();
+        List<Consumer<String>> clients =
+                List.of(
+                        url -> blocking.get().uri(url).retrieve().toBodilessEntity(),
+                        url -> reactive.get().uri(url).retrieve().toBodilessEntity().block(LIMIT));
+
+        for (Consumer<String> client : clients) {
+            client.accept("https://" + HOST + ":" + withAddress.port());
+            assertThatThrownBy(() -> client.accept("https://" + HOST + ":" + withoutAddress.port()))
+                    .hasStackTraceContaining("No subject alternative names matching IP address");
+        }
+    }
+
+    /** Replaces the instances that have the same ids. */
+    private static void register(Caller caller, Instance... instances) {
+        GossipNode node = caller.application().getBean(GossipNode.class);
+        Stream.of(instances).forEach(node.discovery()::register);
+        until(() -> Stream.of(instances).allMatch(it -> entries(caller, it).findAny().isPresent()));
+    }
+
+    private static Stream<CatalogEntry> entries(Caller caller, Instance instance) {
+        return caller
+                .application()
+                .getBean(GossipNode.class)
+                .catalog()
+                .all(instance.service())
+                .stream()
+                .filter(entry -> entry.instance().equals(instance));
+    }
+
+    private static boolean isEjected(Caller caller, Instance instance) {
+        ApplicationRouting routing = caller.application().getBean(ApplicationRouting.class);
+        return entries(caller, instance)
+                .flatMap(entry -> routing.history().failures(entry, System.nanoTime()).stream())
+                .anyMatch(failures -> !failures.ejectedFor().isZero());
+    }
+
+    private static Instance instance(String service, int id, Backend backend) {
+        return Instance.of(service, service + id, HOST, backend.port()).withSecure(true);
+    }
+
+    private Backend tls(SslBundle bundle) throws IOException {
+        backends.add(Backend.withMutualTls(bundle));
+        return backends.get(backends.size() - 1);
+    }
+
+    private Backend plain() throws IOException {
+        backends.add(Backend.plain());
+        return backends.get(backends.size() - 1);
+    }
+
+    private static String[] with(List<String> properties, String... more) {
+        return Stream.concat(properties.stream(), Stream.of(more)).toArray(String[]::new);
+    }
+
+    private static void until(Callable<Boolean> condition) {
+        await().atMost(LIMIT)
+                .pollInSameThread()
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(5))
+                .until(condition);
+    }
+}
