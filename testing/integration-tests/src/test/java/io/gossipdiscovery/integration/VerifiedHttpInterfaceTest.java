@@ -9,14 +9,19 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.Test;
+import org.springframework.boot.http.client.ClientHttpRequestFactoryBuilder;
+import org.springframework.boot.http.client.HttpClientSettings;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.http.client.ClientHttpRequestFactory;
+import org.springframework.web.client.RestClient;
 import org.springframework.web.service.annotation.GetExchange;
 import org.springframework.web.service.registry.HttpServiceGroup.ClientType;
 import org.springframework.web.service.registry.ImportHttpServices;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -58,6 +63,21 @@ class VerifiedHttpInterfaceTest {
             assertThat(billing.arrivals)
                     .hasSize(CALLS)
                     .allMatch(it -> it.line().contains("/bills"));
+
+            // The timeout in Spring Boot's settings reaches the client for the service.
+            orders.neverAnswer();
+            ClientHttpRequestFactory factory =
+                    caller.getBean(ClientHttpRequestFactoryBuilder.class)
+                            .build(
+                                    HttpClientSettings.defaults()
+                                            .withReadTimeout(Duration.ofMillis(200)));
+            VerifiedNamesCallers.Caller impatient =
+                    new VerifiedNamesCallers.Caller(
+                            caller,
+                            VerifiedNamesCallers.balanced(
+                                    caller, RestClient.builder().requestFactory(factory)));
+            await().atMost(LIMIT)
+                    .until(() -> impatient.status("orders") == 0 && orders.arrivals.size() > CALLS);
         }
     }
 

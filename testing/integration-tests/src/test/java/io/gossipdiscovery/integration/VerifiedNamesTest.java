@@ -24,6 +24,7 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.http.client.ClientHttpRequestFactoryBuilder;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundleRegistry;
@@ -188,7 +189,8 @@ class VerifiedNamesTest {
     }
 
     @ParameterizedTest
-    @MethodSource("clients")
+    @ValueSource(
+            strings = {"Boot's RestClient on JDK", "Feign on JDK", "WebClient", "WebFlux gateway"})
     void aReloadedBundleAlsoEndsTheUseOfOpenConnections(String client) throws IOException {
         Caller caller = verifying.byName.get(client);
         SslBundleRegistry bundles = caller.application().getBean(SslBundleRegistry.class);
@@ -229,14 +231,18 @@ class VerifiedNamesTest {
     }
 
     @Test
-    void theApplicationsTimeoutApplies() throws IOException {
+    void theTimeoutOfACustomizerApplies() throws IOException {
         Backend real = tls(Authority.ORDERS);
         real.neverAnswer();
         Caller caller = verifying.byName.get("Boot's RestClient on JDK");
         register(caller, instance(ORDERS, 1, real), instance(ORDERS, 2, real));
+        ClientHttpRequestFactoryBuilder<?> factories =
+                onJdk.getBean(ClientHttpRequestFactoryBuilder.class);
         ClientHttpRequestFactory factory =
-                onJdk.getBean(ClientHttpRequestFactoryBuilder.class)
-                        .build(ClientSettings.BLOCKING.withReadTimeout(Duration.ofMillis(200)));
+                factories
+                        .withCustomizer(
+                                it -> ((JdkClientHttpRequestFactory) it).setReadTimeout(200))
+                        .build();
         Get get =
                 VerifiedNamesCallers.balanced(onJdk, RestClient.builder().requestFactory(factory));
 

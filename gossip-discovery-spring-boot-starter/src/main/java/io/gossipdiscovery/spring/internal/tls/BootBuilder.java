@@ -34,17 +34,16 @@ record BootBuilder(Object builder, Method build, @Nullable Object[] settings) {
             return bean;
         }
         ProxyFactory proxy = new ProxyFactory(bean);
-        proxy.addAdvice(
-                (MethodInterceptor)
-                        call ->
-                                call.getMethod().getName().equals("build")
-                                        ? wrap.apply(
-                                                Objects.requireNonNull(call.proceed()),
-                                                new BootBuilder(
-                                                        bean,
-                                                        call.getMethod(),
-                                                        call.getArguments()))
-                                        : call.proceed());
+        MethodInterceptor advice =
+                call -> {
+                    Object result = Objects.requireNonNull(call.proceed());
+                    return call.getMethod().getName().equals("build")
+                            ? wrap.apply(
+                                    result,
+                                    new BootBuilder(bean, call.getMethod(), call.getArguments()))
+                            : intercept(result, type, wrap); // withCustomizer returns a new builder
+                };
+        proxy.addAdvice(advice);
         return proxy.getProxy();
     }
 
