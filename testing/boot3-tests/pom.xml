@@ -23,7 +23,7 @@
         <!-- Both gateways, each HTTP client, the bus and Devtools. -->
         <boot3.included>**/GatewayTest.java,**/GatewayRestartTest.java,**/SecondAttemptTest.java,**/BusTest.java,**/DevtoolsTest.java,
             **/Applications.java,**/Backend.java,**/BootLine.java,**/CallerApplications.java,**/Callers.java,**/Certificate.java,**/Http.java,
-            **/RestartingApplication.java,**/ShopApplication.java,**/Authority.java,**/VerifiedNames*.java,
+            **/RestartingApplication.java,**/ShopApplication.java,**/Authority.java,**/VerifiedNames*.java,**/SickInstanceTest.java,**/OwnRulesTest.java,
             test/resources/**</boot3.included>
     </properties>
 

@@ -39,6 +39,7 @@ final class Backend implements AutoCloseable {
     private volatile ServerSocket server;
     private final Socket refusing = new Socket();
     private final List<Socket> connections = new CopyOnWriteArrayList<>();
+    private final List<Socket> hanging = new CopyOnWriteArrayList<>();
     private volatile String status = "200 OK";
     private volatile boolean dies;
     private volatile boolean hangs;
@@ -80,8 +81,22 @@ final class Backend implements AutoCloseable {
         status = "303 See Other\r\nLocation: " + url;
     }
 
+    /** Sets the status of all answers, such as {@code 404 Not Found}. */
+    void answerWith(String status) {
+        this.status = status;
+    }
+
     void neverAnswer() {
         hangs = true;
+    }
+
+    /** Answers the requests that hang, and all later ones. */
+    void answerAgain() throws IOException {
+        hangs = false;
+        for (Socket connection : hanging) {
+            answer(connection, status);
+        }
+        hanging.clear();
     }
 
     /** Closes all sockets after the next request has arrived, without an answer. */
@@ -148,11 +163,13 @@ final class Backend implements AutoCloseable {
                     answer(connection, "400 Bad Request"); // as Tomcat does
                     return;
                 }
-                arrivals.add(read((char) first + line(in), in));
+                Arrival arrival = read((char) first + line(in), in);
+                boolean waits = hangs && hanging.add(connection);
+                arrivals.add(arrival);
                 if (dies) {
                     die();
                 }
-                if (!hangs) {
+                if (!waits) {
                     answer(connection, status);
                 }
             }

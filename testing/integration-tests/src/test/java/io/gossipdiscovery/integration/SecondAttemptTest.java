@@ -95,9 +95,11 @@ class SecondAttemptTest {
     @BeforeAll
     void start() {
         String noResend = "gossip.discovery.load-balancer.resend=false";
-        resending = new Callers();
-        control = new Callers(noResend);
-        retrying = new Callers("spring.cloud.loadbalancer.retry.enabled=true");
+        // Of two calls, one must go to the faulty instance, also after it has failed many times.
+        String inTurn = "gossip.discovery.load-balancer.choice=round-robin";
+        resending = new Callers(inTurn);
+        control = new Callers(inTurn, noResend);
+        retrying = new Callers(inTurn, "spring.cloud.loadbalancer.retry.enabled=true");
     }
 
     @AfterAll

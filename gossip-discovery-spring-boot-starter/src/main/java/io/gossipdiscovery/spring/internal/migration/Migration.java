@@ -61,7 +61,7 @@ public final class Migration implements SmartLifecycle, AutoCloseable {
     }
 
     /** Returns the entry of gossip for an instance from another registry's list. */
-    public Optional<CatalogEntry> twinOf(ServiceInstance instance) {
+    private Optional<CatalogEntry> twinOf(ServiceInstance instance) {
         if (!isUsed
                 || instance instanceof GossipServiceInstance
                 || instance.getServiceId() == null) {

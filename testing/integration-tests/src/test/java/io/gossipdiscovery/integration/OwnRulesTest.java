@@ -1,0 +1,201 @@
+package io.gossipdiscovery.integration;
+
+import static io.gossipdiscovery.integration.Http.LIMIT;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.spring.node.GossipNode;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.LoadBalanced;
+import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClients;
+import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClient;
+import org.springframework.cloud.loadbalancer.core.ReactorLoadBalancer;
+import org.springframework.cloud.loadbalancer.core.RoundRobinLoadBalancer;
+import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.http.client.SimpleClientHttpRequestFactory;
+import org.springframework.web.client.RestClient;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/**
+ * A team's own rules for load balancing. The control is plain Spring Cloud with a fixed list. Each
+ * rule has a service with three instances, of which the first answers 500.
+ */
+@TestInstance(Lifecycle.PER_CLASS)
+class OwnRulesTest {
+    private static final String SPRING = "spring.cloud.loadbalancer.";
+    private static final int CALLS = 60;
+    private static final List<String> SERVICES =
+            List.of("own", "weighted", "hinted", "sticky", "same", "retried", "zoned", "zoned-and-healthy");
+    private static final List<Map<String, String>> METADATA =
+            List.of(
+                    Map.of("weight", "3", "hint", "red", "zone", "a"),
+                    Map.of("weight", "2", "hint", "blue", "zone", "b"),
+                    Map.of("weight", "1", "hint", "green", "zone", "b"));
+
+    private final Applications applications = new Applications();
+    private final Map<String, List<Backend>> backends = new HashMap<>();
+    private ConfigurableApplicationContext plain;
+    private ConfigurableApplicationContext ours;
+
+    @BeforeAll
+    void start() throws IOException {
+        List<Instance> instances = new ArrayList<>();
+        for (String service : SERVICES) {
+            backends.put(service, List.of(Backend.plain(), Backend.plain(), Backend.plain()));
+            backends.get(service).get(0).answerWith("500 Internal Server Error");
+            for (int i = 0; i < 3; i++) {
+                int port = backends.get(service).get(i).port();
+                instances.add(Instance.of(service, service + i, "127.0.0.1", port).withMetadata(METADATA.get(i)));
+            }
+        }
+        plain = start(asFixedList(instances));
+        ours = start(List.of());
+        GossipNode node = ours.getBean(GossipNode.class);
+        node.discovery().replace(List.of(), instances);
+        await().atMost(LIMIT).until(() -> SERVICES.stream().allMatch(it -> node.catalog().all(it).size() == 3));
+    }
+
+    @AfterAll
+    void close() throws IOException {
+        applications.close();
+        for (Backend backend : backends.values().stream().flatMap(List::stream).toList()) {
+            backend.close();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "own,      X-None,        none,                      20",
+        "weighted, X-None,        none,                      30",
+        "hinted,   X-SC-LB-Hint,  red,                       60",
+        "hinted,   X-SC-LB-Hint,  blue,                      0",
+        "sticky,   Cookie,        sc-lb-instance-id=sticky0, 60",
+        "sticky,   Cookie,        sc-lb-instance-id=sticky2, 0"
+    })
+    void theSameInstancesAreCalledAsWithPlainSpringCloud(String service, String header, String value, int ofTheFirst) {
+        List<Integer> expected = call(plain, service, header, value);
+
+        assertThat(expected.get(0)).isEqualTo(ofTheFirst);
+        assertThat(call(ours, service, header, value)).isEqualTo(expected);
+    }
+
+    @Test
+    void aCallerThatPrefersTheSameInstanceKeepsIt() {
+        assertThat(call(plain, "same")).containsExactlyInAnyOrder(CALLS, 0, 0);
+        assertThat(call(ours, "same")).containsExactlyInAnyOrder(CALLS, 0, 0);
+    }
+
+    @Test
+    void aRetryGoesToAnotherInstanceAndIsRarelyNeeded() {
+        List<Integer> without = call(plain, "retried");
+        List<Integer> with = call(ours, "retried");
+
+        assertThat(with.get(1) + with.get(2)).isEqualTo(without.get(1) + without.get(2)).isEqualTo(CALLS);
+        assertThat(with.get(0)).isBetween(1, without.get(0) / 2);
+    }
+
+    @Test
+    void callsStayInAHealthyZone() {
+        backends.get("zoned-and-healthy").get(0).answerWith("404 Not Found");
+
+        assertThat(call(ours, "zoned-and-healthy")).isEqualTo(call(plain, "zoned-and-healthy")).containsExactly(CALLS, 0, 0);
+    }
+
+    @Test
+    void callsLeaveAZoneWhoseInstancesAreAllSick() {
+        assertThat(call(plain, "zoned")).containsExactly(CALLS, 0, 0);
+
+        assertThat(call(ours, "zoned").get(0)).isBetween(5, CALLS / 4);
+    }
+
+    private List<Integer> call(ConfigurableApplicationContext caller, String service) {
+        return call(caller, service, "X-None", "none");
+    }
+
+    /** Returns how many requests each instance has got. */
+    private List<Integer> call(ConfigurableApplicationContext caller, String service, String header, String value) {
+        backends.get(service).forEach(it -> it.arrivals.clear());
+        RestClient client = caller.getBean(RestClient.Builder.class).build();
+        for (int i = 0; i < CALLS; i++) {
+            client.get().uri("http://" + service + "/").header(header, value).exchange((sent, answer) -> answer.getStatusCode());
+        }
+        return backends.get(service).stream().map(it -> it.arrivals.size()).toList();
+    }
+
+    private ConfigurableApplicationContext start(List<String> properties) {
+        List<String> all = new ArrayList<>(properties);
+        all.add(SPRING + "zone=a");
+        all.add(SPRING + "retry.enabled=true");
+        all.add(SPRING + "clients.retried.retry.retryable-status-codes=500");
+        all.add(SPRING + "clients.weighted.configurations=weighted");
+        all.add(SPRING + "clients.sticky.configurations=request-based-sticky-session");
+        all.add(SPRING + "clients.same.configurations=same-instance-preference");
+        all.add(SPRING + "clients.zoned.configurations=zone-preference");
+        all.add(SPRING + "clients.zoned-and-healthy.configurations=zone-preference");
+        return applications.start("caller", Team.class, all.toArray(String[]::new));
+    }
+
+    private static List<String> asFixedList(List<Instance> instances) {
+        List<String> properties = new ArrayList<>(List.of("gossip.discovery.enabled=false"));
+        for (int i = 0; i < instances.size(); i++) {
+            Instance instance = instances.get(i);
+            String prefix = "spring.cloud.discovery.client.simple.instances.%s[%d].".formatted(instance.service(), i % 3);
+            properties.add(prefix + "instance-id=" + instance.id());
+            properties.add(prefix + "uri=http://127.0.0.1:" + instance.port());
+            instance.metadata().forEach((key, value) -> properties.add(prefix + "metadata." + key + "=" + value));
+        }
+        return properties;
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    @LoadBalancerClients({
+        @LoadBalancerClient(name = "own", configuration = OwnBalancer.class),
+        @LoadBalancerClient(name = "hinted", configuration = Hints.class)
+    })
+    static class Team {
+        @Bean
+        @LoadBalanced
+        RestClient.Builder balanced() {
+            return RestClient.builder().requestFactory(new SimpleClientHttpRequestFactory());
+        }
+    }
+
+    /** Has the class of Spring Cloud's default, but is the team's own choice. */
+    static class OwnBalancer {
+        @Bean
+        ReactorLoadBalancer<ServiceInstance> reactorServiceInstanceLoadBalancer(ObjectProvider<ServiceInstanceListSupplier> supplier) {
+            return new RoundRobinLoadBalancer(supplier, "own");
+        }
+    }
+
+    static class Hints {
+        @Bean
+        ServiceInstanceListSupplier hinted(ConfigurableApplicationContext context) {
+            return ServiceInstanceListSupplier.builder().withBlockingDiscoveryClient().withHints().build(context);
+        }
+    }
+}

@@ -1,0 +1,137 @@
+package io.gossipdiscovery.integration;
+
+import static io.gossipdiscovery.integration.Callers.SERVICE;
+import static io.gossipdiscovery.integration.Http.LIMIT;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.integration.Callers.Caller;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.spring.node.GossipNode;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+
+/** Each client and gateway, with the default settings, calls a sick and a healthy instance. */
+@TestInstance(Lifecycle.PER_CLASS)
+class SickInstanceTest {
+    private static final int CALLS = 30;
+
+    /** With turns, the sick instance would get half of the calls. */
+    private static final int FEW = CALLS / 4;
+
+    private final Callers callers = new Callers();
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+
+    /** They stay open, so that no later case gets a port that the callers remember. */
+    private final List<Backend> backends = new ArrayList<>();
+
+    private final List<Future<Boolean>> calls = new ArrayList<>();
+    private Backend sick;
+    private Backend healthy;
+
+    @BeforeEach
+    void start() throws IOException {
+        sick = Backend.plain();
+        healthy = Backend.plain();
+        backends.addAll(List.of(sick, healthy));
+    }
+
+    @AfterEach
+    void endCalls() throws IOException {
+        sick.answerAgain();
+        until(() -> calls.stream().allMatch(Future::isDone));
+        calls.clear();
+    }
+
+    @AfterAll
+    void close() throws IOException {
+        threads.shutdownNow();
+        callers.close();
+        for (Backend backend : backends) {
+            backend.close();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("clients")
+    void callsLeaveAnInstanceThatAnswersWithErrors(String client) {
+        Caller caller = register(client, sick.port());
+        sick.answerWith("500 Internal Server Error");
+
+        for (int i = 0; i < CALLS; i++) {
+            caller.succeeds("http", "POST", "");
+        }
+
+        assertThat(sick.arrivals).hasSizeBetween(1, FEW);
+        assertThat(healthy.arrivals).hasSize(CALLS - sick.arrivals.size());
+    }
+
+    @ParameterizedTest
+    @MethodSource("clients")
+    void callsLeaveAnInstanceThatHangs(String client) {
+        Caller caller = register(client, sick.port());
+        sick.neverAnswer();
+
+        for (int i = 0; i < CALLS; i++) {
+            int hanging = sick.arrivals.size();
+            Future<Boolean> call = threads.submit(() -> caller.succeeds("http", "GET", ""));
+            calls.add(call);
+            until(() -> call.isDone() || sick.arrivals.size() > hanging);
+        }
+
+        assertThat(sick.arrivals).hasSizeBetween(1, FEW);
+        assertThat(healthy.arrivals).hasSize(CALLS - sick.arrivals.size());
+    }
+
+    @ParameterizedTest
+    @MethodSource("clients")
+    void theSecondAttemptStillAvoidsAnInstanceThatRefuses(String client) {
+        Caller caller = register(client, sick.refusingPort());
+
+        for (int i = 0; i < 4; i++) {
+            assertThat(caller.succeeds("http", "GET", "")).isTrue();
+        }
+    }
+
+    Stream<String> clients() {
+        return callers.byName.keySet().stream();
+    }
+
+    private Caller register(String client, int sickPort) {
+        Caller caller = callers.byName.get(client);
+        GossipNode node = caller.application().getBean(GossipNode.class);
+        List<Instance> both =
+                List.of(
+                        Instance.of(SERVICE, "sick", "127.0.0.1", sickPort),
+                        Instance.of(SERVICE, "healthy", "127.0.0.1", healthy.port()));
+        node.discovery().replace(List.of(), both);
+        until(() -> node.catalog().all(SERVICE).stream().map(CatalogEntry::instance).toList().containsAll(both));
+        return caller;
+    }
+
+    private static void until(Callable<Boolean> condition) {
+        await().atMost(LIMIT)
+                .pollInSameThread()
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(1))
+                .until(condition);
+    }
+}
