@@ -81,11 +81,14 @@ class BalancerSimulationTest {
         }
     }
 
-    /** Clearly means: a quarter more failed calls, and half a point more. */
+    /**
+     * Clearly means: a quarter more failed calls, and half a point more. The guide names the one
+     * exception: quiet callers that overload the good instances fail up to a third more calls.
+     */
     @Tag("slow")
     @ParameterizedTest(name = "{0}, {1}, {2} instances")
     @MethodSource("allCases")
-    void neverFailsClearlyMoreCallsThanRoundRobin(Fault fault, Traffic traffic, int instances) {
+    void doesNotFailClearlyMoreCallsThanRoundRobin(Fault fault, Traffic traffic, int instances) {
         Result ours = run(traffic, fault, instances, true);
         Result roundRobin = run(traffic, fault, instances, false);
         System.out.printf(
@@ -99,7 +102,8 @@ class BalancerSimulationTest {
                 1000 * roundRobin.p99());
 
         double limit = roundRobin.failedShare();
-        assertThat(ours.failedShare()).isLessThanOrEqualTo(Math.max(1.25 * limit, limit + 0.005));
+        double factor = fault == Fault.OVERFULL_AND_ERRORS && traffic == Traffic.QUIET ? 4 / 3.0 : 1.25;
+        assertThat(ours.failedShare()).isLessThanOrEqualTo(Math.max(factor * limit, limit + 0.005));
     }
 
     static List<Arguments> allCases() {
