@@ -109,6 +109,10 @@ record Averages(
         return new Averages(time, errors, meanNanos, bits, calls, tookNanos, lastNanos, then);
     }
 
+    Averages withoutCounts() {
+        return new Averages(time, errors, meanNanos, 0, 0, tookNanos, lastNanos, then);
+    }
+
     boolean isEmpty() {
         return tookNanos == 0;
     }

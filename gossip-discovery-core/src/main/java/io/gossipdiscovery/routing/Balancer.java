@@ -38,7 +38,8 @@ import java.util.function.Function;
  * slower, the others get calls again.
  *
  * <p>A new instance <em>warms up</em>: it starts with a tenth of the turns and of the running calls
- * of an old one.
+ * of an old one. Together, new instances leave the others at most the work of one instance, or of a
+ * quarter of all.
  *
  * <p>Thread-safe. There is no lock that calls to different instances share. Each {@code nowNanos}
  * is the current time on one monotonic clock, such as {@link System#nanoTime}.
@@ -52,6 +53,11 @@ public final class Balancer {
 
     /** The part of its turns that an instance takes when its warm-up begins. */
     static final double FIRST_SHARE = 0.1;
+
+    /**
+     * The part of a service's capacity that warm-up may hold back, if that is above one instance.
+     */
+    private static final double MAX_HELD_BACK = 0.25;
 
     private final long warmUpNanos;
     private final DoubleSupplier random;
@@ -138,6 +144,7 @@ public final class Balancer {
             it.factor = it.calls.factor(it.share, nowNanos);
             best = Math.min(best, it.factor);
         }
+        limitWarmUp(candidates);
         int chosen = 0;
         for (int i = 0; i < size; i++) {
             Candidate it = candidates[i];
@@ -151,6 +158,20 @@ public final class Balancer {
         return instances.get(chosen);
     }
 
+    /** Raises the shares of new instances if the old ones would get too much of their work. */
+    private static void limitWarmUp(Candidate[] candidates) {
+        double heldBack = 0;
+        for (Candidate it : candidates) {
+            heldBack += 1 - it.share;
+        }
+        double limit = Math.max(1, MAX_HELD_BACK * candidates.length);
+        if (heldBack > limit) {
+            for (Candidate it : candidates) {
+                it.share = 1 - (1 - it.share) * limit / heldBack;
+            }
+        }
+    }
+
     /** Records the start of a call, whoever has chosen the instance. */
     public Call start(Target target, long nowNanos) {
         return callsTo(target, nowNanos).start(nowNanos);
@@ -158,8 +179,9 @@ public final class Balancer {
 
     /**
      * Returns whether an instance is sick, whatever its siblings do: half of its last ten calls
-     * have failed, or three calls in a row have had no answer for 10 s. A caller that prefers its
-     * own zone should add the other zones if this is true for all instances of its own.
+     * have failed, or three calls in a row have had no answer for 10 s. After a minute without a
+     * call, it is not. A caller that prefers its own zone should add the other zones if this is
+     * true for all instances of its own.
      */
     public boolean isSick(Target target, long nowNanos) {
         InstanceCalls calls = find(target);

@@ -24,6 +24,9 @@ final class InstanceCalls {
     /** After this many calls in a row without an answer, the instance is sick. */
     private static final int MAX_UNANSWERED = 3;
 
+    /** After this time without a call, earlier failures are not counted any more. */
+    private static final long IDLE_NANOS = TimeUnit.MINUTES.toNanos(1);
+
     final ServiceCalls service;
 
     /** The process that has the address, or null if the instance is not from the catalog. */
@@ -46,6 +49,10 @@ final class InstanceCalls {
     private volatile boolean isHeldBack;
     private long started;
     private long startedNanos;
+
+    /** The highest number of a call that the instance has answered. */
+    private long answered = -1;
+
     private double recentCalls;
 
     InstanceCalls(ServiceCalls service, double lastTurn, long nowNanos) {
@@ -93,12 +100,16 @@ final class InstanceCalls {
 
     boolean isSick(long nowNanos) {
         running(nowNanos);
-        return unanswered >= MAX_UNANSWERED || averages.mostlyFail();
+        return (unanswered >= MAX_UNANSWERED || averages.mostlyFail())
+                && hasStartedWithin(IDLE_NANOS, nowNanos);
     }
 
     synchronized Balancer.Call start(long nowNanos) {
         if (started == 0) {
             averages = Averages.none(nowNanos);
+        } else if (!hasStartedWithin(IDLE_NANOS, nowNanos)) {
+            averages = averages.withoutCounts();
+            unanswered = 0;
         }
         recentCalls = recentCalls(nowNanos) + 1;
         startedNanos = nowNanos;
@@ -119,10 +130,11 @@ final class InstanceCalls {
         if (outcome != Outcome.IGNORED) {
             Reference reference = service.reference(nowNanos);
             unanswered = outcome.hasFailed() && isLate ? unanswered : 0;
-            if (!isLate || outcome.hasFailed()) { // else expire() has taken its time
+            if (!isLate || outcome.hasFailed()) { // else expire() has judged its time
                 averages = averages.next(outcome, nowNanos - call.startNanos, reference, nowNanos);
             }
             averages = averages.counting(outcome.hasFailed());
+            answered = outcome.hasFailed() ? answered : Math.max(answered, call.number);
             // Else an instance that fails quickly would always have the fewest running calls.
             if (outcome != Outcome.SUCCESS && !isLate) {
                 call.endNanos = call.startNanos + Math.min(reference.nanos(), MAX_RUNNING_NANOS);
@@ -136,7 +148,8 @@ final class InstanceCalls {
         while (!running.isEmpty() && nowNanos - running.first().endNanos >= 0) {
             RunningCall call = running.first();
             running.remove(call);
-            if (!call.hasEnded) {
+            // If a later call has its answer, this one is a long poll, or has been cancelled.
+            if (!call.hasEnded && call.number > answered) {
                 unanswered = Math.min(unanswered + 1, MAX_UNANSWERED);
                 Reference reference = service.reference(nowNanos);
                 averages =

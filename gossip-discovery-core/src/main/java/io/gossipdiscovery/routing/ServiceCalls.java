@@ -34,10 +34,12 @@ final class ServiceCalls {
     private volatile @Nullable List<CatalogEntry> entries;
     private volatile Set<Target> listed = Set.of();
     private volatile long updatedNanos;
+    private volatile long sweptNanos;
 
     ServiceCalls(DoubleSupplier random, long nowNanos) {
         this.random = random;
         this.referenceNanos = new AtomicLong(nowNanos);
+        this.sweptNanos = nowNanos;
     }
 
     void update(List<CatalogEntry> latest, long nowNanos) {
@@ -69,7 +71,6 @@ final class ServiceCalls {
         }
         listed = targets;
         entries = latest;
-        forgetUnused(nowNanos);
     }
 
     @Nullable InstanceCalls find(Target target) {
@@ -77,12 +78,9 @@ final class ServiceCalls {
     }
 
     InstanceCalls callsTo(Target target, long nowNanos) {
-        InstanceCalls calls = instances.get(target);
-        if (calls != null) {
-            return calls;
-        }
         forgetUnused(nowNanos);
-        return instances.computeIfAbsent(target, key -> create(nowNanos));
+        InstanceCalls calls = instances.get(target);
+        return calls != null ? calls : instances.computeIfAbsent(target, key -> create(nowNanos));
     }
 
     /** The random turn keeps callers from sending their first call to the same instance. */
@@ -93,6 +91,10 @@ final class ServiceCalls {
     }
 
     private void forgetUnused(long nowNanos) {
+        if (nowNanos - sweptNanos < RECENT_NANOS) {
+            return;
+        }
+        sweptNanos = nowNanos;
         instances
                 .entrySet()
                 .removeIf(

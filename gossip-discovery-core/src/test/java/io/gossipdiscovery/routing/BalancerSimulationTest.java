@@ -102,7 +102,8 @@ class BalancerSimulationTest {
                 1000 * roundRobin.p99());
 
         double limit = roundRobin.failedShare();
-        double factor = fault == Fault.OVERFULL_AND_ERRORS && traffic == Traffic.QUIET ? 4 / 3.0 : 1.25;
+        double factor =
+                fault == Fault.OVERFULL_AND_ERRORS && traffic == Traffic.QUIET ? 4 / 3.0 : 1.25;
         assertThat(ours.failedShare()).isLessThanOrEqualTo(Math.max(factor * limit, limit + 0.005));
     }
 

@@ -22,8 +22,11 @@ import java.util.stream.IntStream;
 /** The single rules of the balancer. Each instance has a number. */
 class BalancerTest {
     private final Fleet fleet = new Fleet(3);
-    private final Balancer balancer = new Balancer(Duration.ofSeconds(60), new Random(1)::nextDouble);
-    private final Outcome[] outcomes = {Outcome.SUCCESS, Outcome.SUCCESS, Outcome.SUCCESS, Outcome.SUCCESS};
+    private final Balancer balancer =
+            new Balancer(Duration.ofSeconds(60), new Random(1)::nextDouble);
+    private final Outcome[] outcomes = {
+        Outcome.SUCCESS, Outcome.SUCCESS, Outcome.SUCCESS, Outcome.SUCCESS
+    };
     private final int[] millis = {10, 10, 10, 10};
 
     /** Starts near the maximum, because {@code System.nanoTime()} may overflow. */
@@ -102,7 +105,8 @@ class BalancerTest {
             pass(100);
         }
 
-        assertThat(Duration.ofNanos(now - failed)).isBetween(Duration.ofSeconds(40), Duration.ofSeconds(49));
+        assertThat(Duration.ofNanos(now - failed))
+                .isBetween(Duration.ofSeconds(40), Duration.ofSeconds(49));
     }
 
     @Test
@@ -156,6 +160,55 @@ class BalancerTest {
     }
 
     @Test
+    void theLastOldInstanceOfARolloutGetsNoMoreThanIfOneInstanceWereMissing() {
+        fleet.start(3);
+        call(40);
+
+        IntStream.range(0, 3).forEach(fleet::start);
+
+        assertThat(call(600)[3]).isBetween(160, 200);
+    }
+
+    @Test
+    void aCallWithoutAnEndDoesNotCountAgainstAnInstanceThatAnswersLaterCalls() {
+        call(30);
+        for (int i = 0; i < 20; i++) {
+            balancer.start(target(0), now);
+        }
+        balancer.start(target(0), now).end(Outcome.SUCCESS, pass(10));
+
+        pass(10_000);
+
+        assertThat(balancer.isSick(target(0), now)).isFalse();
+        assertThat(call(30)).containsExactly(10, 10, 10);
+    }
+
+    @Test
+    void failuresAreNotCountedAfterAMinuteWithoutCalls() {
+        for (int i = 0; i < 10; i++) {
+            balancer.start(target(0), now).end(Outcome.ERROR, pass(10));
+        }
+
+        pass(60_000);
+        assertThat(balancer.isSick(target(0), now)).isFalse();
+        balancer.start(target(0), now).end(Outcome.SUCCESS, pass(10));
+
+        assertThat(balancer.isSick(target(0), now)).isFalse();
+    }
+
+    @Test
+    void anInstanceThatIsNotInTheCatalogIsForgotten() {
+        balancer.start(target(7), now);
+        call(3);
+        assertThat(balancer.statistics(target(7), now)).isPresent();
+
+        pass(Duration.ofMinutes(11).toMillis());
+        call(3);
+
+        assertThat(balancer.statistics(target(7), now)).isEmpty();
+    }
+
+    @Test
     void instancesThatAreAllNewTakeTurns() {
         call(30);
         IntStream.range(0, 3).forEach(fleet::start);
@@ -200,7 +253,8 @@ class BalancerTest {
 
         IntStream.range(0, 20_000)
                 .parallel()
-                .mapToObj(i -> balancer.start(target(balancer.choose(all, Fleet::target, now)), now))
+                .mapToObj(
+                        i -> balancer.start(target(balancer.choose(all, Fleet::target, now)), now))
                 .forEach(call -> call.end(Outcome.SUCCESS, now + 1));
 
         assertThat(all).allMatch(number -> statistics(number).running() == 0);
@@ -208,8 +262,10 @@ class BalancerTest {
 
     @Test
     void badArgumentsAreRefused() {
-        assertThatIllegalArgumentException().isThrownBy(() -> balancer.choose(List.of(), Fleet::target, now));
-        assertThatIllegalArgumentException().isThrownBy(() -> new Balancer(Duration.ofSeconds(-1), () -> 0));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> balancer.choose(List.of(), Fleet::target, now));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> new Balancer(Duration.ofSeconds(-1), () -> 0));
     }
 
     /** Makes calls one after another. Returns how many each instance has got. */
@@ -225,7 +281,8 @@ class BalancerTest {
 
     private int choose() {
         balancer.update(fleet.catalog(), SERVICE, now);
-        return balancer.choose(IntStream.range(0, fleet.size()).boxed().toList(), Fleet::target, now);
+        return balancer.choose(
+                IntStream.range(0, fleet.size()).boxed().toList(), Fleet::target, now);
     }
 
     private long pass(long milliseconds) {

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
+import io.gossipdiscovery.spring.internal.choice.RunningCalls;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.loadbalancer.CallOutcomes;
 import io.gossipdiscovery.spring.internal.loadbalancer.CallableInstances;
@@ -68,16 +69,24 @@ public final class GossipLoadBalancerAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
+    RunningCalls gossipRunningCalls(GossipNode node, ApplicationRouting routing) {
+        return new RunningCalls(node, routing.balancer());
+    }
+
+    @Bean
+    @ConditionalOnMissingBean
     CallOutcomes callOutcomes(
             GossipNode node,
             ApplicationRouting routing,
+            RunningCalls calls,
             ObjectProvider<Resender> resender,
             Migration migration,
             ObjectProvider<SslBundles> bundles,
             ObjectProvider<ServiceCertificates> certificates) {
         return new CallOutcomes(
                 node,
-                routing,
+                routing.history(),
+                calls,
                 resender.getIfAvailable(Resender::new),
                 migration,
                 new ConnectionCheck(bundles.getIfUnique(), certificates.getIfAvailable()));

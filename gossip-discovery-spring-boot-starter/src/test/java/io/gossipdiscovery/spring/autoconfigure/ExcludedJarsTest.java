@@ -41,7 +41,11 @@ class ExcludedJarsTest {
         "spring-webflux|spring-boot-.*(flux|webclient), gossipNode,gossipReactiveDiscoveryClient",
         "spring-boot-(web-server|tomcat|web|.*webmvc)|tomcat-embed|jakarta.servlet"
                 + "|spring-web(mvc|flux),"
-                + " gossipNode, gossipAutoServiceRegistration"
+                + " gossipNode, gossipAutoServiceRegistration",
+        // No HTTP at all, as in an application with only gRPC.
+        "spring-boot-(web-server|tomcat|.*(web|http|rest|servlet|reactor).*)|tomcat-embed|jakarta.servlet"
+                + "|spring-web(mvc|flux)?|spring-cloud-(.*feign|gateway|config)|feign|reactor-netty,"
+                + " callOutcomes, gossipAutoServiceRegistration"
     })
     void anApplicationStartsWithoutOptionalLibraries(String jars, String there, String missing)
             throws Exception {

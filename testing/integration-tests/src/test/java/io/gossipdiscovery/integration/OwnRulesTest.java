@@ -15,17 +15,15 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.boot.WebApplicationType;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
-import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClients;
 import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClient;
+import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClients;
 import org.springframework.cloud.loadbalancer.core.ReactorLoadBalancer;
 import org.springframework.cloud.loadbalancer.core.RoundRobinLoadBalancer;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
-import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -37,7 +35,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 
 /**
  * A team's own rules for load balancing. The control is plain Spring Cloud with a fixed list. Each
@@ -48,7 +45,16 @@ class OwnRulesTest {
     private static final String SPRING = "spring.cloud.loadbalancer.";
     private static final int CALLS = 60;
     private static final List<String> SERVICES =
-            List.of("own", "weighted", "hinted", "sticky", "same", "retried", "zoned", "zoned-and-healthy");
+            List.of(
+                    "own",
+                    "weighted",
+                    "hinted",
+                    "sticky",
+                    "same",
+                    "retried",
+                    "zoned",
+                    "zoned-and-healthy",
+                    "zoned-and-failing");
     private static final List<Map<String, String>> METADATA =
             List.of(
                     Map.of("weight", "3", "hint", "red", "zone", "a"),
@@ -68,14 +74,17 @@ class OwnRulesTest {
             backends.get(service).get(0).answerWith("500 Internal Server Error");
             for (int i = 0; i < 3; i++) {
                 int port = backends.get(service).get(i).port();
-                instances.add(Instance.of(service, service + i, "127.0.0.1", port).withMetadata(METADATA.get(i)));
+                instances.add(
+                        Instance.of(service, service + i, "127.0.0.1", port)
+                                .withMetadata(METADATA.get(i)));
             }
         }
         plain = start(asFixedList(instances));
         ours = start(List.of());
         GossipNode node = ours.getBean(GossipNode.class);
         node.discovery().replace(List.of(), instances);
-        await().atMost(LIMIT).until(() -> SERVICES.stream().allMatch(it -> node.catalog().all(it).size() == 3));
+        await().atMost(LIMIT)
+                .until(() -> SERVICES.stream().allMatch(it -> node.catalog().all(it).size() == 3));
     }
 
     @AfterAll
@@ -95,7 +104,8 @@ class OwnRulesTest {
         "sticky,   Cookie,        sc-lb-instance-id=sticky0, 60",
         "sticky,   Cookie,        sc-lb-instance-id=sticky2, 0"
     })
-    void theSameInstancesAreCalledAsWithPlainSpringCloud(String service, String header, String value, int ofTheFirst) {
+    void theSameInstancesAreCalledAsWithPlainSpringCloud(
+            String service, String header, String value, int ofTheFirst) {
         List<Integer> expected = call(plain, service, header, value);
 
         assertThat(expected.get(0)).isEqualTo(ofTheFirst);
@@ -113,7 +123,9 @@ class OwnRulesTest {
         List<Integer> without = call(plain, "retried");
         List<Integer> with = call(ours, "retried");
 
-        assertThat(with.get(1) + with.get(2)).isEqualTo(without.get(1) + without.get(2)).isEqualTo(CALLS);
+        assertThat(with.get(1) + with.get(2))
+                .isEqualTo(without.get(1) + without.get(2))
+                .isEqualTo(CALLS);
         assertThat(with.get(0)).isBetween(1, without.get(0) / 2);
     }
 
@@ -121,7 +133,9 @@ class OwnRulesTest {
     void callsStayInAHealthyZone() {
         backends.get("zoned-and-healthy").get(0).answerWith("404 Not Found");
 
-        assertThat(call(ours, "zoned-and-healthy")).isEqualTo(call(plain, "zoned-and-healthy")).containsExactly(CALLS, 0, 0);
+        assertThat(call(ours, "zoned-and-healthy"))
+                .isEqualTo(call(plain, "zoned-and-healthy"))
+                .containsExactly(CALLS, 0, 0);
     }
 
     @Test
@@ -131,16 +145,27 @@ class OwnRulesTest {
         assertThat(call(ours, "zoned").get(0)).isBetween(5, CALLS / 4);
     }
 
+    @Test
+    void callsReturnToTheirZoneIfTheOthersAreSickToo() {
+        backends.get("zoned-and-failing").forEach(it -> it.answerWith("500 Internal Server Error"));
+
+        assertThat(call(ours, "zoned-and-failing")).containsExactly(CALLS - 10, 5, 5);
+    }
+
     private List<Integer> call(ConfigurableApplicationContext caller, String service) {
         return call(caller, service, "X-None", "none");
     }
 
     /** Returns how many requests each instance has got. */
-    private List<Integer> call(ConfigurableApplicationContext caller, String service, String header, String value) {
+    private List<Integer> call(
+            ConfigurableApplicationContext caller, String service, String header, String value) {
         backends.get(service).forEach(it -> it.arrivals.clear());
         RestClient client = caller.getBean(RestClient.Builder.class).build();
         for (int i = 0; i < CALLS; i++) {
-            client.get().uri("http://" + service + "/").header(header, value).exchange((sent, answer) -> answer.getStatusCode());
+            client.get()
+                    .uri("http://" + service + "/")
+                    .header(header, value)
+                    .exchange((sent, answer) -> answer.getStatusCode());
         }
         return backends.get(service).stream().map(it -> it.arrivals.size()).toList();
     }
@@ -155,6 +180,7 @@ class OwnRulesTest {
         all.add(SPRING + "clients.same.configurations=same-instance-preference");
         all.add(SPRING + "clients.zoned.configurations=zone-preference");
         all.add(SPRING + "clients.zoned-and-healthy.configurations=zone-preference");
+        all.add(SPRING + "clients.zoned-and-failing.configurations=zone-preference");
         return applications.start("caller", Team.class, all.toArray(String[]::new));
     }
 
@@ -162,10 +188,15 @@ class OwnRulesTest {
         List<String> properties = new ArrayList<>(List.of("gossip.discovery.enabled=false"));
         for (int i = 0; i < instances.size(); i++) {
             Instance instance = instances.get(i);
-            String prefix = "spring.cloud.discovery.client.simple.instances.%s[%d].".formatted(instance.service(), i % 3);
+            String prefix =
+                    "spring.cloud.discovery.client.simple.instances.%s[%d]."
+                            .formatted(instance.service(), i % 3);
             properties.add(prefix + "instance-id=" + instance.id());
             properties.add(prefix + "uri=http://127.0.0.1:" + instance.port());
-            instance.metadata().forEach((key, value) -> properties.add(prefix + "metadata." + key + "=" + value));
+            instance.metadata()
+                    .forEach(
+                            (key, value) ->
+                                    properties.add(prefix + "metadata." + key + "=" + value));
         }
         return properties;
     }
@@ -187,7 +218,8 @@ class OwnRulesTest {
     /** Has the class of Spring Cloud's default, but is the team's own choice. */
     static class OwnBalancer {
         @Bean
-        ReactorLoadBalancer<ServiceInstance> reactorServiceInstanceLoadBalancer(ObjectProvider<ServiceInstanceListSupplier> supplier) {
+        ReactorLoadBalancer<ServiceInstance> reactorServiceInstanceLoadBalancer(
+                ObjectProvider<ServiceInstanceListSupplier> supplier) {
             return new RoundRobinLoadBalancer(supplier, "own");
         }
     }
@@ -195,7 +227,10 @@ class OwnRulesTest {
     static class Hints {
         @Bean
         ServiceInstanceListSupplier hinted(ConfigurableApplicationContext context) {
-            return ServiceInstanceListSupplier.builder().withBlockingDiscoveryClient().withHints().build(context);
+            return ServiceInstanceListSupplier.builder()
+                    .withBlockingDiscoveryClient()
+                    .withHints()
+                    .build(context);
         }
     }
 }

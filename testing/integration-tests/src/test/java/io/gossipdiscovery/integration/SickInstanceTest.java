@@ -9,6 +9,8 @@ import static org.awaitility.Awaitility.await;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.integration.Callers.Caller;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.routing.CallHistory.Target;
+import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.AfterAll;
@@ -101,6 +103,28 @@ class SickInstanceTest {
         assertThat(healthy.arrivals).hasSize(CALLS - sick.arrivals.size());
     }
 
+    /** Running calls make the other instance look worse, as a warm-up or slow answers do. */
+    @ParameterizedTest
+    @MethodSource("clients")
+    void aRetryOfTheApplicationGoesToAnotherInstance(String client) {
+        Caller caller = register(client, sick.port());
+        sick.answerWith("404 Not Found");
+        Target busy = new Target(SERVICE, "127.0.0.1", healthy.port());
+        for (int i = 0; i < CALLS; i++) {
+            caller.application()
+                    .getBean(ApplicationRouting.class)
+                    .balancer()
+                    .start(busy, System.nanoTime());
+        }
+
+        for (int i = 0; i < 3; i++) {
+            assertThat(caller.succeeds("http", "GET", "") || caller.succeeds("http", "GET", ""))
+                    .isTrue();
+        }
+
+        assertThat(sick.arrivals).isNotEmpty();
+    }
+
     @ParameterizedTest
     @MethodSource("clients")
     void theSecondAttemptStillAvoidsAnInstanceThatRefuses(String client) {
@@ -123,7 +147,12 @@ class SickInstanceTest {
                         Instance.of(SERVICE, "sick", "127.0.0.1", sickPort),
                         Instance.of(SERVICE, "healthy", "127.0.0.1", healthy.port()));
         node.discovery().replace(List.of(), both);
-        until(() -> node.catalog().all(SERVICE).stream().map(CatalogEntry::instance).toList().containsAll(both));
+        until(
+                () ->
+                        node.catalog().all(SERVICE).stream()
+                                .map(CatalogEntry::instance)
+                                .toList()
+                                .containsAll(both));
         return caller;
     }
 

@@ -37,11 +37,15 @@ import org.springframework.web.client.RestClient;
 import org.springframework.web.reactive.function.client.WebClient;
 
 import java.io.IOException;
+import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.WebSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -228,6 +232,48 @@ class VerifiedNamesTest {
 
         assertThat(output).contains("A call to orders was not sent, because its client cannot");
         assertThat(billing.arrivals).isEmpty();
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void aWebSocketReachesNobodyAndTheLogSaysWhy(CapturedOutput output) throws IOException {
+        Backend real = tls(Authority.ORDERS);
+        Caller gateway = verifying.byName.get("WebFlux gateway");
+        register(gateway, instance(ORDERS, 1, real), instance(ORDERS, 2, real));
+        URI url =
+                URI.create(
+                        "ws://"
+                                + HOST
+                                + ":"
+                                + Applications.port(gateway.application())
+                                + "/orders/chat");
+        CompletableFuture<Object> closed = new CompletableFuture<>();
+        WebSocket.Listener listener =
+                new WebSocket.Listener() {
+                    @Override
+                    public CompletionStage<?> onClose(WebSocket socket, int status, String reason) {
+                        closed.complete(status);
+                        return null;
+                    }
+
+                    @Override
+                    public void onError(WebSocket socket, Throwable error) {
+                        closed.complete(error);
+                    }
+                };
+
+        HttpClient.newHttpClient()
+                .newWebSocketBuilder()
+                .buildAsync(url, listener)
+                .exceptionally(
+                        error -> {
+                            closed.complete(error);
+                            return null;
+                        });
+
+        until(closed::isDone);
+        assertThat(output).contains("A WebSocket to orders is not opened");
+        assertThat(real.arrivals).isEmpty();
     }
 
     @Test

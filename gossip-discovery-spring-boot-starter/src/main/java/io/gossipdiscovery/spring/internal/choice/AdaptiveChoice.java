@@ -8,7 +8,6 @@ import io.gossipdiscovery.spring.node.GossipNode;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.Request;
-import org.springframework.cloud.client.loadbalancer.RetryableRequestContext;
 import org.springframework.cloud.loadbalancer.core.CachingServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.DelegatingServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.RetryAwareServiceInstanceListSupplier;
@@ -17,10 +16,10 @@ import org.springframework.cloud.loadbalancer.core.ZonePreferenceServiceInstance
 
 import reactor.core.publisher.Flux;
 
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Shortens the list that the application's suppliers have made to the one instance that gets the
@@ -30,6 +29,7 @@ import java.util.Set;
 final class AdaptiveChoice extends DelegatingServiceInstanceListSupplier {
     private final GossipNode node;
     private final Balancer balancer;
+    private final FailedRequests failed;
     private final Migration migration;
 
     /** Supplies the instances of all zones. Null unless the last filter is the zone preference. */
@@ -39,10 +39,12 @@ final class AdaptiveChoice extends DelegatingServiceInstanceListSupplier {
             ServiceInstanceListSupplier supplier,
             GossipNode node,
             Balancer balancer,
+            FailedRequests failed,
             Migration migration) {
         super(supplier);
         this.node = node;
         this.balancer = balancer;
+        this.failed = failed;
         this.migration = migration;
         this.allZones = withoutZonePreference(supplier);
     }
@@ -71,44 +73,47 @@ final class AdaptiveChoice extends DelegatingServiceInstanceListSupplier {
     public Flux<List<ServiceInstance>> get(Request request) {
         Flux<List<ServiceInstance>> lists = delegate.get(request);
         ServiceInstanceListSupplier wider = allZones;
-        if (wider == null) {
-            return lists.map(this::choose);
+        if (wider != null) {
+            lists =
+                    lists.next()
+                            .flatMapMany(
+                                    own ->
+                                            !own.isEmpty() && own.stream().allMatch(this::isSick)
+                                                    ? wider.get(request).map(all -> widen(own, all))
+                                                    : Flux.just(own));
         }
-        return lists.next()
-                .flatMapMany(
-                        own ->
-                                areSick(own)
-                                        ? wider.get(request).map(all -> forRetry(all, request))
-                                        : Flux.just(own))
-                .map(this::choose);
+        return lists.map(instances -> choose(instances, request));
     }
 
-    private boolean areSick(List<ServiceInstance> instances) {
-        long now = System.nanoTime();
-        return !instances.isEmpty()
-                && instances.stream().allMatch(it -> balancer.isSick(migration.targetOf(it), now));
+    /** Adds the instances that may do better. If the requests are at fault, none does. */
+    private List<ServiceInstance> widen(List<ServiceInstance> own, List<ServiceInstance> all) {
+        return Stream.concat(own.stream(), all.stream().filter(it -> !isSick(it))).toList();
     }
 
-    /** Leaves out the instance of the previous attempt, if the application's suppliers do that. */
-    private List<ServiceInstance> forRetry(
-            List<ServiceInstance> all, @Nullable Request<?> request) {
-        if (delegate instanceof RetryAwareServiceInstanceListSupplier
-                && request != null
-                && request.getContext() instanceof RetryableRequestContext context) {
-            List<ServiceInstance> others = new ArrayList<>(all);
-            others.remove(context.getPreviousServiceInstance());
-            return others.isEmpty() ? all : others;
-        }
-        return all;
+    private boolean isSick(ServiceInstance instance) {
+        return balancer.isSick(migration.targetOf(instance), System.nanoTime());
     }
 
-    private List<ServiceInstance> choose(List<ServiceInstance> instances) {
+    private List<ServiceInstance> choose(
+            List<ServiceInstance> instances, @Nullable Request<?> request) {
         if (instances.isEmpty() || hasWeights(instances)) {
             return instances;
         }
         long now = System.nanoTime();
         balancer.update(node.catalog(), getServiceId(), now);
-        return List.of(balancer.choose(instances, migration::targetOf, now));
+        Target previous = failed.take(request, now);
+        return List.of(
+                balancer.choose(
+                        previous == null ? instances : without(previous, instances),
+                        migration::targetOf,
+                        now));
+    }
+
+    /** Leaves out the instance of a previous attempt, unless all others are sick. */
+    private List<ServiceInstance> without(Target previous, List<ServiceInstance> instances) {
+        List<ServiceInstance> others =
+                instances.stream().filter(it -> !migration.targetOf(it).equals(previous)).toList();
+        return others.stream().allMatch(this::isSick) ? instances : others;
     }
 
     /** A supplier gives an instance more weight by listing it several times. */

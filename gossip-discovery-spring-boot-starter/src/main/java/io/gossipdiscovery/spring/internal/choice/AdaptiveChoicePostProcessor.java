@@ -68,6 +68,7 @@ public final class AdaptiveChoicePostProcessor implements BeanPostProcessor {
                         .getIfAvailable(NoopServiceInstanceListSupplier::new),
                 beans.getBean(GossipNode.class),
                 beans.getBean(ApplicationRouting.class).balancer(),
+                beans.getBean(RunningCalls.class).failed(),
                 beans.getBean(Migration.class));
     }
 }

@@ -9,11 +9,8 @@ import io.gossipdiscovery.spring.node.GossipNode;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.client.loadbalancer.RequestData;
-import org.springframework.cloud.client.loadbalancer.RequestDataContext;
 import org.springframework.cloud.client.loadbalancer.ResponseData;
 import org.springframework.http.HttpHeaders;
-import org.springframework.http.HttpStatus;
-import org.springframework.http.HttpStatusCode;
 import org.springframework.http.client.ClientHttpResponse;
 import org.springframework.util.ClassUtils;
 import org.springframework.web.servlet.function.ServerResponse;
@@ -36,6 +33,9 @@ public final class RunningCalls {
                     "org.springframework.web.servlet.function.ServerResponse",
                     RunningCalls.class.getClassLoader());
 
+    private static final int TOO_MANY_REQUESTS = 429;
+
+    private final FailedRequests failed = new FailedRequests();
     private final GossipNode node;
     private final Balancer balancer;
     private final Map<Key, Call> calls = new ConcurrentHashMap<>();
@@ -60,11 +60,19 @@ public final class RunningCalls {
     }
 
     /** Records the end of the request's latest call, unless that is known already. */
-    public void end(Request<?> request, Outcome outcome) {
+    public void end(Request<?> request, Target target, Outcome outcome) {
         Call call = calls.remove(new Key(request, null));
         if (call != null) {
-            call.end(outcome, System.nanoTime());
+            long now = System.nanoTime();
+            call.end(outcome, now);
+            if (outcome != Outcome.SUCCESS) {
+                failed.add(request, target, now);
+            }
         }
+    }
+
+    FailedRequests failed() {
+        return failed;
     }
 
     /** Returns what a response means, in any of the forms in which the clients report it. */
@@ -74,25 +82,21 @@ public final class RunningCalls {
             // for the answer to a POST only then.
             return Outcome.TIMEOUT;
         }
-        HttpStatusCode status = null;
-        if (response instanceof ResponseData data) {
-            status = data.getHttpStatus();
+        // A number, so that this class also loads without spring-web.
+        int status = 0;
+        if (response instanceof ResponseData data && data.getHttpStatus() != null) {
+            status = data.getHttpStatus().value();
         } else if (HAS_WEB_MVC && response instanceof ServerResponse ofGateway) {
-            status = ofGateway.statusCode();
+            status = ofGateway.statusCode().value();
         }
-        if (status == null || !status.isError()) {
-            return Outcome.SUCCESS;
+        if (status >= 500 || status == TOO_MANY_REQUESTS) {
+            return Outcome.ERROR;
         }
-        return status.is5xxServerError() || status.isSameCodeAs(HttpStatus.TOO_MANY_REQUESTS)
-                ? Outcome.ERROR
-                : Outcome.DECLINED;
+        return status >= 400 ? Outcome.DECLINED : Outcome.SUCCESS;
     }
 
     private static boolean isWebSocket(Request<?> request) {
-        RequestData data =
-                request.getContext() instanceof RequestDataContext context
-                        ? context.getClientRequest()
-                        : null;
+        RequestData data = FailedRequests.dataOf(request);
         HttpHeaders headers = data == null ? null : data.getHeaders();
         return headers != null && "websocket".equalsIgnoreCase(headers.getUpgrade());
     }

@@ -14,7 +14,6 @@ import io.gossipdiscovery.routing.CallHistory.Target;
 import io.gossipdiscovery.routing.ConnectionFailure;
 import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.spring.internal.choice.RunningCalls;
-import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.migration.Migration;
 import io.gossipdiscovery.spring.internal.tls.MaskedInstance;
 import io.gossipdiscovery.spring.node.GossipNode;
@@ -69,15 +68,16 @@ public final class CallOutcomes implements LoadBalancerLifecycle<Object, Object,
     /** Creates the receiver for one application. */
     public CallOutcomes(
             GossipNode node,
-            ApplicationRouting routing,
+            CallHistory history,
+            RunningCalls calls,
             Resender resender,
             Migration migration,
             ConnectionCheck check) {
         this.migration = migration;
         this.check = check;
         this.node = node;
-        this.history = routing.history();
-        this.calls = new RunningCalls(node, routing.balancer());
+        this.history = history;
+        this.calls = calls;
         this.resender = resender;
     }
 
@@ -129,7 +129,7 @@ public final class CallOutcomes implements LoadBalancerLifecycle<Object, Object,
 
     /** If the instance has not answered in time, its process may be frozen. A probe finds out. */
     private void end(ServiceInstance called, Request<Object> request, Outcome outcome) {
-        calls.end(request, outcome);
+        calls.end(request, targetOf(called), outcome);
         if (outcome != Outcome.TIMEOUT) {
             return;
         }

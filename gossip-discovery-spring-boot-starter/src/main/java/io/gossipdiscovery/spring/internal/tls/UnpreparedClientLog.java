@@ -2,14 +2,18 @@ package io.gossipdiscovery.spring.internal.tls;
 
 import io.gossipdiscovery.spring.internal.settings.VerifyProperties;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.CompletionContext;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerLifecycle;
 import org.springframework.cloud.client.loadbalancer.Request;
+import org.springframework.cloud.client.loadbalancer.RequestData;
+import org.springframework.cloud.client.loadbalancer.RequestDataContext;
 import org.springframework.cloud.client.loadbalancer.Response;
 import org.springframework.core.NestedExceptionUtils;
+import org.springframework.http.HttpHeaders;
 
 import java.net.UnknownHostException;
 import java.nio.channels.UnresolvedAddressException;
@@ -30,7 +34,28 @@ final class UnpreparedClientLog implements LoadBalancerLifecycle<Object, Object,
     public void onStart(Request<Object> request) {}
 
     @Override
-    public void onStartRequest(Request<Object> request, Response<ServiceInstance> chosen) {}
+    public void onStartRequest(
+            Request<Object> request, @Nullable Response<ServiceInstance> chosen) {
+        // A gateway accepts the WebSocket first, and then closes it without reporting a failure.
+        ServiceInstance called = chosen == null ? null : chosen.getServer();
+        MaskedHost host = called == null ? null : MaskedHost.parse(called.getHost());
+        if (host != null && isWebSocket(request) && logged.add("WebSocket " + host.service())) {
+            log.error(
+                    "A WebSocket to {} is not opened, because its client cannot check the name in the"
+                            + " certificate, as {} demands. Give the route a fixed wss:// address",
+                    host.service(),
+                    VerifyProperties.PREFIX);
+        }
+    }
+
+    private static boolean isWebSocket(Request<Object> request) {
+        RequestData data =
+                request.getContext() instanceof RequestDataContext context
+                        ? context.getClientRequest()
+                        : null;
+        HttpHeaders headers = data == null ? null : data.getHeaders();
+        return headers != null && "websocket".equalsIgnoreCase(headers.getUpgrade());
+    }
 
     @Override
     public void onComplete(CompletionContext<Object, ServiceInstance, Object> outcome) {
@@ -46,8 +71,7 @@ final class UnpreparedClientLog implements LoadBalancerLifecycle<Object, Object,
                     "A call to {} was not sent, because its client cannot check the name in the"
                             + " certificate, as {} demands. Build its request factory or connector with"
                             + " Spring Boot's ClientHttpRequestFactoryBuilder or"
-                            + " ClientHttpConnectorBuilder bean. WebSocket routes cannot be"
-                            + " load-balanced",
+                            + " ClientHttpConnectorBuilder bean",
                     host.service(),
                     VerifyProperties.PREFIX);
         }

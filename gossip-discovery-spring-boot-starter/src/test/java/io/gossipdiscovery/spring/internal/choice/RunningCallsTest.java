@@ -22,7 +22,9 @@ import java.time.Duration;
 class RunningCallsTest {
     private static final Target TARGET = new Target("stock", "127.0.0.1", 8080);
 
-    private final GossipNode node = new GossipNode(ConfigMapping.toConfig(Settings.of("bind.port=0")), Duration.ofSeconds(1));
+    private final GossipNode node =
+            new GossipNode(
+                    ConfigMapping.toConfig(Settings.of("bind.port=0")), Duration.ofSeconds(1));
     private final Balancer balancer = new Balancer(Duration.ZERO, () -> 0);
     private final RunningCalls calls = new RunningCalls(node, balancer);
 
@@ -38,9 +40,9 @@ class RunningCallsTest {
         calls.start(first, TARGET);
         calls.start(second, TARGET);
 
-        calls.end(first, Outcome.SUCCESS);
-        calls.end(first, Outcome.SUCCESS);
-        calls.end(second, Outcome.ERROR);
+        calls.end(first, TARGET, Outcome.SUCCESS);
+        calls.end(first, TARGET, Outcome.SUCCESS);
+        calls.end(second, TARGET, Outcome.ERROR);
 
         CallStatistics seen = balancer.statistics(TARGET, System.nanoTime()).orElseThrow();
         assertThat(seen.calls()).isEqualTo(2);

@@ -152,7 +152,11 @@ class FailedCallsTest {
     @Test
     void withoutEjectionEverySecondCallFails() {
         ConfigurableApplicationContext withoutEjection =
-                start("gossip.discovery.load-balancer.ejection-time=0", "gossip.discovery.load-balancer.choice=round-robin", NO_RETRY, NO_RESEND);
+                start(
+                        "gossip.discovery.load-balancer.ejection-time=0",
+                        "gossip.discovery.load-balancer.choice=round-robin",
+                        NO_RETRY,
+                        NO_RESEND);
         awaitListed(withoutEjection, 2);
         warmUp(withoutEjection, Caller.REST_TEMPLATE);
 
@@ -297,26 +301,6 @@ class FailedCallsTest {
     }
 
     @Test
-    void aReadTimeoutStartsAProbeOfTheNode() {
-        // By itself, this node probes one member a minute.
-        ConfigurableApplicationContext calm = start(NO_RETRY, "gossip.discovery.probe.interval=1m");
-        awaitListed(calm, 2);
-        Answers answers = calm.getBean(Answers.class);
-        Provider slow = providers.get(0);
-
-        for (int i = 0; i < 2; i++) {
-            answers.from.clear();
-            await().atMost(LIMIT)
-                    .until(
-                            () -> {
-                                fail(calm, slow.instance, new SocketTimeoutException("Read timed out"));
-                                return answers.from.contains(slow.node.discovery().self());
-                            });
-        }
-        calm.close();
-    }
-
-    @Test
     void anInstanceIsToldIfItsTlsFails() {
         GossipDiscovery owner = providers.get(0).node.discovery();
         Instance secure = Instance.of(service, "secure", "127.0.0.1", 1).withSecure(true);
@@ -331,13 +315,9 @@ class FailedCallsTest {
 
     /** Lets a call to an instance fail. */
     private void fail(Instance called, IOException failure) {
-        fail(once, called, failure);
-    }
-
-    private void fail(ConfigurableApplicationContext context, Instance called, IOException failure) {
         assertThatThrownBy(
                         () ->
-                                context.getBean(LoadBalancerClient.class)
+                                once.getBean(LoadBalancerClient.class)
                                         .execute(
                                                 service,
                                                 new GossipServiceInstance(called),

@@ -1,0 +1,55 @@
+package io.gossipdiscovery.spring.internal.loadbalancer;
+
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.awaitility.Awaitility.await;
+
+import io.gossipdiscovery.spring.Applications;
+import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
+import io.gossipdiscovery.spring.internal.loadbalancer.Clients.Answers;
+import io.gossipdiscovery.spring.node.GossipNode;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerRequest;
+import org.springframework.context.ConfigurableApplicationContext;
+
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+
+class ReadTimeoutTest {
+    private final Applications applications = new Applications();
+
+    @AfterEach
+    void close() {
+        applications.close();
+    }
+
+    @Test
+    void aReadTimeoutStartsAProbeOfTheNode() {
+        // By itself, this node probes once a minute. The test waits less for its second probe.
+        ConfigurableApplicationContext caller =
+                applications.start("caller", new Class<?>[] {Clients.class}, "gossip.discovery.probe.interval=1m");
+        GossipNode node = caller.getBean(GossipNode.class);
+        LoadBalancerClient client = caller.getBean(LoadBalancerClient.class);
+        Answers answers = caller.getBean(Answers.class);
+        LoadBalancerRequest<Object> timeout =
+                instance -> {
+                    throw new SocketTimeoutException("Read timed out");
+                };
+        String seed = node.discovery().self().address().toString();
+
+        try (Provider slow = new Provider("cart", "cart-1", node.config().cluster(), seed)) {
+            GossipServiceInstance called = new GossipServiceInstance(slow.instance);
+            for (int probe = 1; probe <= 2; probe++) {
+                answers.from.clear();
+                await().atMost(Duration.ofSeconds(30))
+                        .until(
+                                () -> {
+                                    assertThatIOException().isThrownBy(() -> client.execute("cart", called, timeout));
+                                    return !answers.from.isEmpty();
+                                });
+            }
+        }
+    }
+}
