@@ -25,6 +25,10 @@ final class ModuleLinker {
             Pattern.compile("(?m)^export ((?:const|function|async function) (\\w+))");
     private static final Pattern ANY_IMPORT_OR_EXPORT = Pattern.compile("(?m)^(im|ex)port\\b.*");
 
+    /** A JSDoc comment on lines of its own. A browser does not need it. */
+    private static final Pattern JSDOC =
+            Pattern.compile("(?m)^ */\\*\\*[^*]*+(?:\\*(?!/)[^*]*+)*+\\*/\\R");
+
     private final UnaryOperator<String> files;
     private final Set<String> started = new HashSet<>();
     private final Set<String> finished = new HashSet<>();
@@ -53,7 +57,8 @@ final class ModuleLinker {
         if (!started.add(module)) {
             throw new IllegalStateException(module + " is part of a cycle of imports");
         }
-        String code = IMPORT.matcher(files.apply(module)).replaceAll(it -> addImport(module, it));
+        String source = JSDOC.matcher(files.apply(module)).replaceAll("");
+        String code = IMPORT.matcher(source).replaceAll(it -> addImport(module, it));
         String exports =
                 EXPORT.matcher(code)
                         .results()

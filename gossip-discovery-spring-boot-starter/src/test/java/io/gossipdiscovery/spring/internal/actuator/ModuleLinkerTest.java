@@ -42,6 +42,14 @@ class ModuleLinkerTest {
     }
 
     @Test
+    void dropsJsDocButNoCodeBesideIt() {
+        String module = "/**\n * *A*\n */\n/** @type {B} */ (b).c();\n    /** D */\nd();";
+
+        assertThat(ModuleLinker.link("a.js", file -> module))
+                .contains("=> {\n/** @type {B} */ (b).c();\nd();\n");
+    }
+
+    @Test
     void refusesACycle() {
         Map<String, String> files =
                 Map.of(
