@@ -30,6 +30,9 @@ tests:
         values: 0x60
       - series: gossip_stalled{gossip_cluster="shop", job="cart", instance="a"}
         values: 0x20 1 0x39
+      # Avoided for 6 minutes, and later now and then.
+      - series: gossip_avoided_instances{gossip_cluster="shop", gossip_service="stock", reason="failing", job="cart", instance="a"}
+        values: 0x20 1x5 0x15 1 0 1 0 1 0 1 0 1 0x8
       # A single failure counts for 10 minutes.
       - series: gossip_unreachable_instances{gossip_cluster="shop", job="cart", instance="a"}
         values: 0x20 1x10 0x30
@@ -84,11 +87,19 @@ tests:
         values: 0x10 1x20
       - series: gossip_encryption{gossip_cluster="shop", status="unprotected", job="cart", instance="a"}
         values: 0x10 1x20
+      # The reason changes, and another caller has a short break.
+      - series: gossip_avoided_instances{gossip_cluster="shop", gossip_service="stock", reason="failing", job="cart", instance="a"}
+        values: 0x5 1x15 0x8
+      - series: gossip_avoided_instances{gossip_cluster="shop", gossip_service="stock", reason="slow", job="cart", instance="a"}
+        values: 0x21 1x8
+      - series: gossip_avoided_instances{gossip_cluster="shop", gossip_service="stock", reason="slow", job="cart", instance="b"}
+        values: 0x5 1x20 0 1x2
     promql_expr_test:
       - expr: sum by (alertname, instance) (ALERTS{alertstate="firing"})
         eval_time: 30m
         exp_samples:
           - { labels: '{alertname="GossipNoCallableInstance"}', value: 1 }
+          - { labels: '{alertname="GossipInstanceAvoided"}', value: 1 }
           - { labels: '{alertname="GossipMembersMissing", instance="b"}', value: 1 }
           - { labels: '{alertname="GossipNodeIsolated", instance="c"}', value: 1 }
           - { labels: '{alertname="GossipNodeUnreached", instance="a"}', value: 1 }
@@ -99,6 +110,16 @@ tests:
           - { labels: '{alertname="GossipPacketsRejected", instance="a"}', value: 1 }
           - { labels: '{alertname="GossipNodeFailed", instance="a"}', value: 1 }
     alert_rule_test:
+      - alertname: GossipInstanceAvoided
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels:
+              severity: warning
+              gossip_cluster: shop
+              gossip_service: stock
+            exp_annotations:
+              summary: An instance of stock fails or is slow
+              description: "2 applications send it fewer calls. Their log and their cluster page name it. Repair or restart it."
       - alertname: GossipNoCallableInstance
         eval_time: 30m
         exp_alerts:

@@ -14,6 +14,19 @@ groups:
           summary: "{{ $labels.gossip_service }} has no callable instance"
           description: "Calls to it fail in {{ $value }} applications. Look at its log. If you removed the service on purpose, restart its callers."
 
+      # A few errors make a caller avoid an instance for some seconds. So this needs 8 of 10 minutes.
+      - alert: GossipInstanceAvoided
+        expr: |
+          count by (gossip_cluster, namespace, gossip_service) (
+            sum without (reason) (avg_over_time(gossip_avoided_instances[10m])) > 0.8
+          )
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "An instance of {{ $labels.gossip_service }} fails or is slow"
+          description: "{{ $value }} applications send it fewer calls. Their log and their cluster page name it. Repair or restart it."
+
       - alert: GossipMembersMissing
         expr: |
           sum by (gossip_cluster, namespace, job, instance) (gossip_members{status=~"alive|suspect"})

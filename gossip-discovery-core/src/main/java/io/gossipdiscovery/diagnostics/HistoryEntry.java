@@ -19,8 +19,8 @@ import java.util.Collections;
  * @param evidence why the member was suspect or dead; null for other events
  * @param duration length of the outage, pause or other condition that just ended; otherwise null
  * @param detail depends on {@code kind}: the previous application version (RESTARTED), the
- *     reporters and reason (DIED), the reason (EJECTED) or the event name (PUBLISHED); otherwise
- *     null
+ *     reporters and reason (DIED), the reason (EJECTED, AVOIDED) or the event name (PUBLISHED);
+ *     otherwise null
  */
 public record HistoryEntry(
         Instant at,
@@ -56,6 +56,11 @@ public record HistoryEntry(
         STATUS,
         /** This application stopped calling an instance, because a call failed. */
         EJECTED,
+        /**
+         * This application began to send an instance fewer calls, because it fails or is slow.
+         * Recorded at most once per member in ten minutes.
+         */
+        AVOIDED,
         /** An application published an event. Recorded at most once per name in ten minutes. */
         PUBLISHED,
         /** The member's view of the cluster differs from this node's view. */

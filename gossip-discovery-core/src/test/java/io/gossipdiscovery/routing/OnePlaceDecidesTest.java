@@ -47,6 +47,7 @@ class OnePlaceDecidesTest {
         assertThat(readers)
                 .as("If a class needs to know who gets calls, let it ask a Router")
                 .containsExactlyInAnyOrder(
+                        "AvoidedInstances", // finds the services that have figures
                         "CallOutcomes", // finds the entry of a failed call
                         "CallStatus",
                         "ClusterDescriber",

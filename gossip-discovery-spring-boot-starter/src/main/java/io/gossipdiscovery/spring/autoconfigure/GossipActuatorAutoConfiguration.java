@@ -6,6 +6,7 @@ import io.gossipdiscovery.spring.internal.actuator.GossipInfoContributor;
 import io.gossipdiscovery.spring.internal.actuator.HealthGroupWatcher;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.monitoring.AdminListenerPostProcessor;
+import io.gossipdiscovery.spring.internal.monitoring.AvoidedInstances;
 import io.gossipdiscovery.spring.internal.monitoring.CalledServices;
 import io.gossipdiscovery.spring.internal.registration.GossipAutoServiceRegistration;
 import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
@@ -50,8 +51,9 @@ public final class GossipActuatorAutoConfiguration {
             GossipNode node,
             ObjectProvider<GossipServiceRegistry> registry,
             ApplicationRouting routing,
-            CalledServices called) {
-        return new GossipEndpoint(node, registry.getIfAvailable(), routing, called);
+            CalledServices called,
+            AvoidedInstances avoided) {
+        return new GossipEndpoint(node, registry.getIfAvailable(), routing, called, avoided);
     }
 
     @Bean

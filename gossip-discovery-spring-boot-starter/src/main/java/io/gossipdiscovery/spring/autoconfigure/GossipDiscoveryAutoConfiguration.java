@@ -16,6 +16,7 @@ import io.gossipdiscovery.spring.internal.migration.CompositePostProcessor;
 import io.gossipdiscovery.spring.internal.migration.GossipId;
 import io.gossipdiscovery.spring.internal.migration.LeftoverSettings;
 import io.gossipdiscovery.spring.internal.migration.Migration;
+import io.gossipdiscovery.spring.internal.monitoring.AvoidedInstances;
 import io.gossipdiscovery.spring.internal.network.LoopbackWarning;
 import io.gossipdiscovery.spring.internal.node.NodeSettings;
 import io.gossipdiscovery.spring.internal.node.StartupJoin;
@@ -263,6 +264,12 @@ public final class GossipDiscoveryAutoConfiguration {
                 new Balancer(
                         properties.loadBalancer().warmUpTime(node.config().bind().isLoopback()),
                         Math::random));
+    }
+
+    @Bean
+    @ConditionalOnMissingBean
+    AvoidedInstances gossipAvoidedInstances(GossipNode node, ApplicationRouting routing) {
+        return new AvoidedInstances(node, routing);
     }
 
     @Bean

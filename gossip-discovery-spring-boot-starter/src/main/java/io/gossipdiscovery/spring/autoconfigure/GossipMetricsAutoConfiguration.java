@@ -1,6 +1,7 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
 import io.gossipdiscovery.spring.internal.actuator.GossipMeters;
+import io.gossipdiscovery.spring.internal.monitoring.AvoidedInstances;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.micrometer.core.instrument.binder.MeterBinder;
 
@@ -18,7 +19,7 @@ import org.springframework.context.annotation.Bean;
 public final class GossipMetricsAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
-    GossipMeters gossipMeters(GossipNode node) {
-        return new GossipMeters(node);
+    GossipMeters gossipMeters(GossipNode node, AvoidedInstances avoided) {
+        return new GossipMeters(node, avoided);
     }
 }

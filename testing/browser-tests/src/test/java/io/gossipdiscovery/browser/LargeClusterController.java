@@ -66,6 +66,7 @@ class LargeClusterController {
                 real.absent(),
                 real.events(),
                 real.counters(),
+                real.calls(),
                 null);
     }
 

@@ -5,6 +5,8 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.routing.CallStatistics.State;
+import io.gossipdiscovery.spring.internal.monitoring.InstanceFigures;
 
 import org.jspecify.annotations.Nullable;
 
@@ -14,10 +16,14 @@ import org.jspecify.annotations.Nullable;
  */
 public enum CallStatus {
     UP,
+    /** It is up, and gets a growing share of this application's calls because it is new. */
+    WARMING_UP,
     STARTING,
     DRAINING,
     OUT_OF_SERVICE,
     UNKNOWN,
+    /** It is up, but gets fewer calls from this application because it fails or is slow. */
+    AVOIDED,
     /** This application could not connect to the instance a short time ago. */
     EJECTED,
     /** The instance's node failed and came back repeatedly. */
@@ -48,6 +54,17 @@ public enum CallStatus {
             return FLAPPING;
         }
         return isEjected ? EJECTED : valueOf(instance.status().name());
+    }
+
+    /** Returns this state or, if it is UP, how the balancer treats the instance. */
+    CallStatus with(@Nullable InstanceFigures figures) {
+        if (this != UP || figures == null) {
+            return this;
+        }
+        if (figures.isAvoided()) {
+            return AVOIDED;
+        }
+        return figures.state() == State.WARMING_UP ? WARMING_UP : UP;
     }
 
     /** Returns false if this state says that the instance's node does not reply. */

@@ -21,15 +21,18 @@ import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.routing.Route.Reason;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.EjectionDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.EventDescriptor;
+import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.FiguresDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.InstanceDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.MemberDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ExplanationDescriptor.CallDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ServiceDescriptor.EndDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ServiceDescriptor.ServiceState;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
+import io.gossipdiscovery.spring.internal.monitoring.AvoidedInstances;
 import io.gossipdiscovery.spring.internal.monitoring.CalledServices;
 import io.gossipdiscovery.spring.internal.monitoring.CalledServices.Found;
 import io.gossipdiscovery.spring.internal.monitoring.CalledServices.Tries;
+import io.gossipdiscovery.spring.internal.monitoring.InstanceFigures;
 import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
 
 import org.jspecify.annotations.Nullable;
@@ -38,6 +41,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -65,6 +69,8 @@ final class ClusterDescriber {
     /** Routing's answer for each instance in the catalog. */
     private final Map<Key, Answer> answers = new HashMap<>();
 
+    private final Map<Key, InstanceFigures> figures = new LinkedHashMap<>();
+
     /** The instances that ended in the last hour, by service, latest first. */
     private final Map<String, List<EndedInstance>> ended =
             new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -75,7 +81,8 @@ final class ClusterDescriber {
             GossipDiscovery running,
             @Nullable GossipServiceRegistry registry,
             ApplicationRouting routing,
-            CalledServices called) {
+            CalledServices called,
+            AvoidedInstances avoided) {
         this.running = running;
         this.registry = registry;
         this.history = routing.history();
@@ -90,15 +97,14 @@ final class ClusterDescriber {
             Route route = routing.router().route(catalog, service, nowNanos);
             route.entries().forEach(entry -> add(entry, null));
             route.leftOut().forEach(this::add);
+            avoided.figures(route, nowNanos).forEach(it -> figures.put(Key.of(it.entry()), it));
         }
     }
 
     private void add(CatalogEntry entry, @Nullable Reason reason) {
         Failures failures = history.failures(entry, nowNanos).orElse(null);
         boolean isEjected = failures != null && !failures.ejectedFor().isZero();
-        answers.put(
-                new Key(entry.node(), entry.instance().key()),
-                new Answer(reason, isEjected ? failures : null));
+        answers.put(Key.of(entry), new Answer(reason, isEjected ? failures : null));
     }
 
     /** Returns a hash of what changes with calls and with time, such as reasons and ejections. */
@@ -115,7 +121,18 @@ final class ClusterDescriber {
                     Objects.hash(it.getValue().reason, ejection == null ? 0 : ejection.ejections());
             hash += it.getKey().hashCode() * state;
         }
+        for (InstanceFigures it : figures.values()) {
+            if (it.why() != null) {
+                long since = it.isAvoided() ? nowNanos - it.avoidedFor().toNanos() : 0;
+                hash += Objects.hash(Key.of(it.entry()), since);
+            }
+        }
         return hash;
+    }
+
+    /** Describes the latest calls to each instance of the services that this application calls. */
+    List<FiguresDescriptor> figures() {
+        return figures.values().stream().map(FiguresDescriptor::of).toList();
     }
 
     /** Describes the failed calls to the first of a member's instances that has any. */
@@ -225,6 +242,10 @@ final class ClusterDescriber {
                 instances.stream().anyMatch(ClusterDescriber::runs) ? null : lastEnd,
                 state == ServiceState.CALLABLE ? null : failingSince,
                 instances,
+                figures.values().stream()
+                        .filter(it -> it.entry().instance().service().equalsIgnoreCase(name))
+                        .map(FiguresDescriptor::of)
+                        .toList(),
                 ends.stream().limit(MAX_ENDED).map(EndDescriptor::of).toList(),
                 similar);
     }
@@ -266,7 +287,7 @@ final class ClusterDescriber {
     List<EventDescriptor> events() {
         return running.diagnostics().history().stream()
                 .filter(event -> event.kind() != HistoryEntry.Kind.SUSPECTED)
-                .map(ClusterDescriber::describe)
+                .map(EventDescriptor::of)
                 .toList();
     }
 
@@ -296,12 +317,16 @@ final class ClusterDescriber {
         Answer answer = answers.get(new Key(member.id(), instance.key()));
         EjectionDescriptor ejected =
                 answer == null || answer.ejection == null ? null : ejection(answer.ejection);
-        CallStatus state = CallStatus.of(member, instance, status.evidence(), ejected != null);
+        InstanceFigures seen = figures.get(new Key(member.id(), instance.key()));
+        CallStatus state =
+                CallStatus.of(member, instance, status.evidence(), ejected != null).with(seen);
         Instant since = status.instances().get(instance.key());
         if (state.isOfNode()) {
             since = status.since();
         } else if (state == CallStatus.EJECTED && ejected != null) {
             since = ejected.since();
+        } else if (state == CallStatus.AVOIDED && seen != null) {
+            since = now.minusMillis(seen.avoidedFor().toMillis());
         }
         return new InstanceDescriptor(
                 instance.id(),
@@ -351,25 +376,11 @@ final class ClusterDescriber {
         return now.minusMillis(TimeUnit.NANOSECONDS.toMillis(nowNanos - nanos));
     }
 
-    private static EventDescriptor describe(HistoryEntry event) {
-        Member member = event.member();
-        Instance first = member == null ? null : member.firstInstance().orElse(null);
-        return new EventDescriptor(
-                event.at(),
-                event.kind(),
-                member == null ? null : member.name(),
-                member == null ? null : member.id().address().toString(),
-                first == null ? null : first.service(),
-                first == null ? null : first.version(),
-                event.kind() == HistoryEntry.Kind.RESTARTED ? event.detail() : null,
-                event.evidence(),
-                event.duration() == null ? null : event.duration().toMillis(),
-                event.kind() == HistoryEntry.Kind.STATUS && first != null ? first.status() : null,
-                event.kind() == HistoryEntry.Kind.EJECTED ? event.detail() : null,
-                event.kind() == HistoryEntry.Kind.PUBLISHED ? event.detail() : null);
+    private record Key(NodeId node, Instance.Key instance) {
+        static Key of(CatalogEntry entry) {
+            return new Key(entry.node(), entry.instance().key());
+        }
     }
-
-    private record Key(NodeId node, Instance.Key instance) {}
 
     /** Has no reason if the instance gets calls, and no ejection if it is not ejected. */
     private record Answer(@Nullable Reason reason, @Nullable Failures ejection) {}

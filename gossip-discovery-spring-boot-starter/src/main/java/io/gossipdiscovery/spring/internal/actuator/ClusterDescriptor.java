@@ -3,10 +3,14 @@ package io.gossipdiscovery.spring.internal.actuator;
 import io.gossipdiscovery.diagnostics.HistoryEntry;
 import io.gossipdiscovery.diagnostics.SettingsComparison;
 import io.gossipdiscovery.model.FailureEvidence;
+import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.routing.CallStatistics;
 import io.gossipdiscovery.routing.Route.Reason;
 import io.gossipdiscovery.spring.internal.actuator.ServiceDescriptor.EndDescriptor;
+import io.gossipdiscovery.spring.internal.monitoring.InstanceFigures;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
@@ -28,6 +32,8 @@ import java.util.Map;
  *     registry
  * @param events what happened in the last hour, oldest first
  * @param counters totals since the node started, such as sent packets, by name
+ * @param calls what this application has seen of the instances that it calls. The figures change
+ *     with each call, so {@code version} does not cover them, and each response has them
  * @param settings versions and settings of all members, if the request asks for them
  */
 public record ClusterDescriptor(
@@ -40,6 +46,7 @@ public record ClusterDescriptor(
         @Nullable List<ServiceDescriptor> absent,
         @Nullable List<EventDescriptor> events,
         @Nullable Map<String, Long> counters,
+        List<FiguresDescriptor> calls,
         @Nullable SettingsComparison settings)
         implements OperationResponseBody {
 
@@ -102,6 +109,47 @@ public record ClusterDescriptor(
             @Nullable EndDescriptor ended) {}
 
     /**
+     * The latest calls of this application to one instance.
+     *
+     * @param id of the instance
+     * @param share its part of the calls to its service in about the last 10 s of calls, 0 to 1
+     * @param millis average time of a call. One without an answer counts as 10 s. Null if unknown
+     * @param running number of calls that have started in the last 10 s, and have not ended
+     * @param ended number of latest calls that {@code failed} is about, at most 50
+     * @param state whether it gets fewer calls than the other instances
+     * @param why the reason for that in words; null if the state is NORMAL
+     * @param lasting whether it has been FAILING or SLOW for at least 5 s
+     */
+    public record FiguresDescriptor(
+            String service,
+            String id,
+            String node,
+            double share,
+            @Nullable Long millis,
+            int running,
+            int ended,
+            int failed,
+            CallStatistics.State state,
+            @Nullable String why,
+            boolean lasting) {
+        static FiguresDescriptor of(InstanceFigures figures) {
+            CallStatistics seen = figures.seen();
+            return new FiguresDescriptor(
+                    figures.entry().instance().service(),
+                    figures.entry().instance().id(),
+                    figures.entry().node().address().toString(),
+                    Math.round(seen.share() * 1000) / 1000.0,
+                    seen.time().isZero() ? null : Math.max(1, seen.time().toMillis()),
+                    seen.running(),
+                    seen.calls(),
+                    seen.failures(),
+                    figures.state(),
+                    figures.why(),
+                    figures.isLasting());
+        }
+    }
+
+    /**
      * A period in which this application's load balancer avoids an instance after failed calls.
      *
      * @param until when the period ends
@@ -129,5 +177,26 @@ public record ClusterDescriptor(
             @Nullable Long millis,
             @Nullable InstanceStatus state,
             @Nullable String reason,
-            @Nullable String published) {}
+            @Nullable String published) {
+        static EventDescriptor of(HistoryEntry event) {
+            Member member = event.member();
+            Instance first = member == null ? null : member.firstInstance().orElse(null);
+            HistoryEntry.Kind kind = event.kind();
+            boolean hasReason =
+                    kind == HistoryEntry.Kind.EJECTED || kind == HistoryEntry.Kind.AVOIDED;
+            return new EventDescriptor(
+                    event.at(),
+                    kind,
+                    member == null ? null : member.name(),
+                    member == null ? null : member.id().address().toString(),
+                    first == null ? null : first.service(),
+                    first == null ? null : first.version(),
+                    kind == HistoryEntry.Kind.RESTARTED ? event.detail() : null,
+                    event.evidence(),
+                    event.duration() == null ? null : event.duration().toMillis(),
+                    kind == HistoryEntry.Kind.STATUS && first != null ? first.status() : null,
+                    hasReason ? event.detail() : null,
+                    kind == HistoryEntry.Kind.PUBLISHED ? event.detail() : null);
+        }
+    }
 }

@@ -4,8 +4,10 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.diagnostics.SettingsComparison;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.FiguresDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.InstanceDescriptor;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
+import io.gossipdiscovery.spring.internal.monitoring.AvoidedInstances;
 import io.gossipdiscovery.spring.internal.monitoring.CalledServices;
 import io.gossipdiscovery.spring.internal.monitoring.PrometheusTargets;
 import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
@@ -37,6 +39,7 @@ public final class GossipEndpoint {
     private final @Nullable GossipServiceRegistry registry;
     private final ApplicationRouting routing;
     private final CalledServices called;
+    private final AvoidedInstances avoided;
 
     /**
      * Creates the actuator endpoint that reports on the given node.
@@ -48,11 +51,13 @@ public final class GossipEndpoint {
             GossipNode node,
             @Nullable GossipServiceRegistry registry,
             ApplicationRouting routing,
-            CalledServices called) {
+            CalledServices called,
+            AvoidedInstances avoided) {
         this.node = node;
         this.registry = registry;
         this.routing = routing;
         this.called = called;
+        this.avoided = avoided;
     }
 
     /** Returns the HTML page that shows the services, members and recent events of the cluster. */
@@ -139,9 +144,10 @@ public final class GossipEndpoint {
         Instant now = Instant.ofEpochMilli(System.currentTimeMillis());
         SelfDescriptor self = SelfDescriptor.of(running);
         String cluster = node.config().cluster();
+        List<FiguresDescriptor> calls = describer.figures();
         if (version.equals(lastVersion)) {
             return new ClusterDescriptor(
-                    now, version, cluster, self, null, null, null, null, null, settings);
+                    now, version, cluster, self, null, null, null, null, null, calls, settings);
         }
 
         Map<String, List<InstanceDescriptor>> services = describer.services();
@@ -155,6 +161,7 @@ public final class GossipEndpoint {
                 describer.absent(services),
                 describer.events(),
                 running.diagnostics().counters(),
+                calls,
                 settings);
     }
 
@@ -204,6 +211,6 @@ public final class GossipEndpoint {
     }
 
     private ClusterDescriber describer(GossipDiscovery running) {
-        return new ClusterDescriber(running, registry, routing, called);
+        return new ClusterDescriber(running, registry, routing, called, avoided);
     }
 }

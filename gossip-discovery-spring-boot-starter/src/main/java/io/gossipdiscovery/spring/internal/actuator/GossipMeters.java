@@ -5,7 +5,9 @@ import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.routing.CallStatistics.State;
 import io.gossipdiscovery.spring.internal.actuator.SelfDescriptor.Encryption;
+import io.gossipdiscovery.spring.internal.monitoring.AvoidedInstances;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -32,9 +34,11 @@ public final class GossipMeters implements MeterBinder {
     private static final String REJECTED = "rejected.";
 
     private final GossipNode node;
+    private final AvoidedInstances avoided;
 
-    public GossipMeters(GossipNode node) {
+    public GossipMeters(GossipNode node, AvoidedInstances avoided) {
         this.node = node;
+        this.avoided = avoided;
     }
 
     @Override
@@ -49,8 +53,16 @@ public final class GossipMeters implements MeterBinder {
         bindThrottled(registry, "metadata_changes", "metadata.throttled");
     }
 
-    /** Registers a gauge for the number of callable instances of a service. */
+    /** Registers the gauges of a called service. Returns the one of its callable instances. */
     public Gauge bindCalledService(MeterRegistry registry, String service, DiscoveryClient client) {
+        for (State reason : List.of(State.FAILING, State.SLOW)) {
+            gauge("gossip.avoided.instances", running -> countAvoided(service, reason))
+                    .tags(SERVICE, service, "reason", text(reason))
+                    .description(
+                            "Instances that have got fewer calls from this application for at least 5"
+                                    + " seconds, by reason: failing or slow")
+                    .register(registry);
+        }
         return Gauge.builder(
                         "gossip.callable.instances", client, it -> it.getInstances(service).size())
                 .tags(CLUSTER, node.config().cluster(), SERVICE, service)
@@ -182,6 +194,12 @@ public final class GossipMeters implements MeterBinder {
     private static ToDoubleFunction<GossipNode> valueIfRunning(
             ToDoubleFunction<GossipDiscovery> value) {
         return node -> node.running().map(value::applyAsDouble).orElse(0.0);
+    }
+
+    private long countAvoided(String service, State reason) {
+        return avoided.figures(service, System.nanoTime()).stream()
+                .filter(it -> it.state() == reason && it.isLasting())
+                .count();
     }
 
     private static long count(GossipDiscovery running, MemberStatus status) {

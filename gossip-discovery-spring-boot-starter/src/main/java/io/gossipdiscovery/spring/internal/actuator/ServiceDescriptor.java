@@ -2,6 +2,7 @@ package io.gossipdiscovery.spring.internal.actuator;
 
 import io.gossipdiscovery.diagnostics.EndedInstance;
 import io.gossipdiscovery.model.FailureEvidence;
+import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.FiguresDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.InstanceDescriptor;
 
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,7 @@ import java.util.List;
  * @param since when the last instance ended, if the service has no running one; otherwise null
  * @param failingSince since when the calls of this application find no instance, or null
  * @param instances the running instances, and the dead ones that were not restarted
+ * @param calls what this application has seen of them, and why some get fewer calls
  * @param ended the latest instances that ended in the last hour, latest first
  * @param similar for a service that is UNKNOWN, known services with a similar name
  */
@@ -26,6 +28,7 @@ public record ServiceDescriptor(
         @Nullable Instant since,
         @Nullable Instant failingSince,
         List<InstanceDescriptor> instances,
+        List<FiguresDescriptor> calls,
         List<EndDescriptor> ended,
         List<String> similar)
         implements OperationResponseBody {

@@ -80,6 +80,7 @@ class ActuatorTest {
                         "services",
                         "absent",
                         "events",
+                        "calls",
                         "counters");
         assertThat(JsonPath.<Map<String, Object>>read(json, "$.self"))
                 .containsOnlyKeys(
@@ -155,7 +156,7 @@ class ActuatorTest {
                             String version = JsonPath.read(get(shop, "gossip"), "$.version");
                             String json = get(shop, "gossip?version=" + version);
                             assertThat(JsonPath.<Map<String, Object>>read(json, "$"))
-                                    .containsOnlyKeys("time", "version", "cluster", "self")
+                                    .containsOnlyKeys("time", "version", "cluster", "self", "calls")
                                     .containsEntry("version", version);
                         });
         assertThat(get(shop, "gossip?version=another")).contains("\"members\"");

@@ -14,10 +14,12 @@ export interface CallDescriptor {
 
 export type CallStatus =
     | 'UP'
+    | 'WARMING_UP'
     | 'STARTING'
     | 'DRAINING'
     | 'OUT_OF_SERVICE'
     | 'UNKNOWN'
+    | 'AVOIDED'
     | 'EJECTED'
     | 'FLAPPING'
     | 'SUSPECT'
@@ -42,6 +44,7 @@ export interface ClusterDescriptor {
     absent?: ServiceDescriptor[];
     events?: EventDescriptor[];
     counters?: Record<string, number>;
+    calls: FiguresDescriptor[];
     settings?: SettingsComparison;
 }
 
@@ -138,6 +141,20 @@ export type FailureEvidence =
     | 'FROZEN'
     | 'CONNECTION_REFUSED';
 
+export interface FiguresDescriptor {
+    service: string;
+    id: string;
+    node: string;
+    share: number;
+    millis?: number;
+    running: number;
+    ended: number;
+    failed: number;
+    state: State;
+    why?: string;
+    lasting: boolean;
+}
+
 export type HistoryEntryKind =
     | 'STARTED'
     | 'JOINED'
@@ -150,6 +167,7 @@ export type HistoryEntryKind =
     | 'FLAPPING'
     | 'STATUS'
     | 'EJECTED'
+    | 'AVOIDED'
     | 'PUBLISHED'
     | 'DISAGREED'
     | 'AGREED'
@@ -267,6 +285,7 @@ export interface ServiceDescriptor {
     since?: Instant;
     failingSince?: Instant;
     instances: InstanceDescriptor[];
+    calls: FiguresDescriptor[];
     ended: EndDescriptor[];
     similar: string[];
 }
@@ -292,6 +311,12 @@ export interface SettingsComparisonDifference {
     common: string;
     members: string[];
 }
+
+export type State =
+    | 'NORMAL'
+    | 'WARMING_UP'
+    | 'FAILING'
+    | 'SLOW';
 
 export interface StateDescriptor {
     state: CallStatus;
