@@ -19,15 +19,22 @@ import org.awaitility.Awaitility;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
+import org.springframework.cloud.client.loadbalancer.ResponseData;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.http.HttpStatus;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
@@ -45,6 +52,7 @@ final class Cluster implements AutoCloseable {
     static final String FILTERED_VERSION = "0.0.1";
 
     private final Map<String, GossipDiscovery> members = new HashMap<>();
+    private final ScheduledExecutorService calls = Executors.newSingleThreadScheduledExecutor();
     private final int network;
     private final String seed;
     private final ConfigurableApplicationContext application;
@@ -131,6 +139,31 @@ final class Cluster implements AutoCloseable {
                                         .execute(service, instance -> "answer"));
     }
 
+    /** The instances with these ids answer with an error. */
+    private void call(String service, String... failing) {
+        try {
+            application
+                    .getBean(LoadBalancerClient.class)
+                    .execute(
+                            service,
+                            instance -> {
+                                if (List.of(failing).contains(instance.getInstanceId())) {
+                                    return new ResponseData(
+                                            HttpStatus.BAD_GATEWAY, null, null, null);
+                                }
+                                return "answer";
+                            });
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Lets the application call a service 50 times a second, until the cluster is closed. */
+    void keepCalling(String service, String... failing) {
+        call(service, failing);
+        calls.scheduleWithFixedDelay(() -> call(service, failing), 0, 20, TimeUnit.MILLISECONDS);
+    }
+
     /** Changes the status of an instance. */
     void announce(String id, InstanceStatus status) {
         GossipDiscovery member = members.get(id);
@@ -188,6 +221,7 @@ final class Cluster implements AutoCloseable {
 
     @Override
     public void close() {
+        calls.shutdownNow();
         members.values().forEach(GossipDiscovery::close);
         application.close();
     }

@@ -78,6 +78,20 @@ class PicturesTest {
         save("outage", "body", "#not-called + .rows");
     }
 
+    @Test
+    void aFailingInstanceAndANewOne() throws IOException {
+        cluster.start("stock", "5.0.3", 1, 3);
+        cluster.awaitCallable(4);
+        cluster.keepCalling("stock", "stock-3");
+        cluster.start("stock", "5.0.3", 4, 4);
+        browser.open(cluster.url("/actuator/gossip"));
+
+        browser.await("h1", "stock-3 has been failing calls");
+        cluster.awaitAgreement();
+        browser.await(".counts", "agree");
+        save("avoided", "body", "#called-less + .rows");
+    }
+
     private void save(String name, String first, String last) throws IOException {
         Files.write(DIRECTORY.resolve(name + ".png"), browser.picture(first, last));
     }

@@ -9,6 +9,7 @@ import { clockWithSeconds } from './facts/text.js';
 import { element } from './lib/dom.js';
 import { drawShape, html, memoize, render } from './lib/draw.js';
 import { elementUnderPointer } from './pointer.js';
+import { drawCalledLess } from './sections/called-less.js';
 import { drawComparison } from './sections/compare.js';
 import { drawCounts } from './sections/counts.js';
 import { drawLastHour } from './sections/last-hour.js';
@@ -160,6 +161,7 @@ function drawPage(view) {
                 ${view.instances.length + view.absent.length > 0 && html`
                     ${drawServices(view)}
                     ${drawNotCalled(view)}
+                    ${drawCalledLess(view)}
                     ${drawTryIt(view)}
                     ${drawLastHour(view)}`}
                 ${!view.query && html`

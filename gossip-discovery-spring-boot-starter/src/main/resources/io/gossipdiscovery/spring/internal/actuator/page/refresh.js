@@ -1,5 +1,6 @@
 /* Requests to the endpoint: once a second while the page is visible. */
 
+import { setCalls } from './facts/calls.js';
 import { readCluster } from './facts/cluster.js';
 import { SECOND } from './facts/text.js';
 import { change, draw, memberToCompare, nodeTime, page } from './page.js';
@@ -65,13 +66,16 @@ export async function refresh() {
 }
 
 /**
- * An answer without members means that only the figures of this node have changed.
+ * An answer without members means that only the figures of this node and of its calls have changed.
  *
  * @param {ClusterDescriptor} answer
  */
 function receive(answer) {
     const report = /** @type {Report} */ ({ ...page.report, ...answer }); // the first answer has all fields
     const cluster = answer.members || page.cluster?.hasNewcomers ? readCluster(report) : page.cluster;
+    if (cluster) {
+        setCalls(cluster, answer.calls);
+    }
     change({ report, cluster, receivedAt: performance.now(), failedSince: undefined, failure: '' });
 }
 

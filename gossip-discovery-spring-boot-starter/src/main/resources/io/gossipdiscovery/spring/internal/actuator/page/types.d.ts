@@ -24,6 +24,7 @@ export interface Instance extends Omit<json.InstanceDescriptor, 'since'> {
     started: number;
     since?: number;
     isLatest: boolean; // whether it has the latest version of its service
+    calls?: json.FiguresDescriptor; // if this application calls its service
     text?: string; // what the search looks at
 }
 
@@ -57,6 +58,7 @@ export interface Cluster {
 export interface State {
     label: string;
     shape: string;
+    isUp?: boolean; // whether the instance says so, and its node replies
     isPlanned?: boolean;
     isNotReplying?: boolean;
     isLost?: boolean;

@@ -15,6 +15,9 @@ export function whoIsAffected(it, cluster, calls) {
     if (!it.service) {
         return 'It has no service, so nobody calls it.';
     }
+    if (it.state === 'AVOIDED') {
+        return `This application prefers the other instances of ${it.service}, but still sends some calls to this one.`;
+    }
     const all = cluster.instances.filter(other => other.service === it.service);
     const nearby = all.filter(other => other.zone === it.zone);
     const left = callable(nearby).length;
@@ -69,6 +72,10 @@ function likelyCause(it, cluster) {
             return 'It stops as planned.';
         case 'OUT_OF_SERVICE':
             return `Somebody set this status. Cancel it with ${endpoint('serviceregistry')}.`;
+        case 'AVOIDED':
+            return it.calls?.state === 'SLOW'
+                ? `*Threads, CPU and garbage collection of ${it.label}*, and what it waits for. The member itself replies.`
+                : `*The log of ${it.label}*, and its health: ${endpoint('health')}.`;
         case 'EJECTED':
             return `*The web server at ${it.endpoint}*, or a firewall before it. The member itself replies.`;
         case 'FLAPPING':

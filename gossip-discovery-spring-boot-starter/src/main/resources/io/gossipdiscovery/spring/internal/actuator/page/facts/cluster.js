@@ -182,7 +182,7 @@ export function callable(instances) {
 export function countMissing(instances) {
     const lost = instances.filter(it => STATES[it.state].isLost);
     const first = Math.min(...lost.map(it => it.since ?? 0));
-    const replaced = instances.filter(it => it.state === 'UP' && it.started > first).length;
+    const replaced = instances.filter(it => STATES[it.state].isUp && it.started > first).length;
     return Math.max(0, lost.length - replaced);
 }
 

@@ -39,6 +39,7 @@ const EVENT_SHAPES = {
     RETURNED: 'up',
     FLAPPING: 'flapping',
     EJECTED: 'ejected',
+    AVOIDED: 'avoided',
     PUBLISHED: 'up',
     DISAGREED: 'differs',
     AGREED: 'up',
@@ -183,6 +184,8 @@ export function eventText(event, cluster) {
             return statusText(event.state);
         case 'EJECTED':
             return `${event.reason === 'REFUSED' ? 'refused' : 'failed'} calls from this application`;
+        case 'AVOIDED':
+            return `got fewer calls from this application: ${event.reason}`;
         case 'PUBLISHED':
             return `published the event ${event.published}`;
         case 'DISAGREED':

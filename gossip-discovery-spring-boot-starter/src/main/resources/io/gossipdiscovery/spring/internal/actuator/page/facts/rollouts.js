@@ -1,6 +1,7 @@
 /* Finds the services that got another version in the last hour. */
 
 import { byService } from './cluster.js';
+import { STATES } from './states.js';
 import { HOUR } from './text.js';
 
 /** @import { Cluster, ClusterEvent, Instance, Rollout } from '../types.js' */
@@ -52,7 +53,7 @@ function findRollout(service, instances, events) {
     if (began === Infinity || (!earlier.length && !replaced.length)) {
         return undefined;
     }
-    const starts = later.filter(it => it.state === 'UP').map(readyTime).sort((a, b) => a - b);
+    const starts = later.filter(it => STATES[it.state].isUp).map(readyTime).sort((a, b) => a - b);
     return {
         service,
         from: earlier[0]?.version ?? versionBefore(replaced[replaced.length - 1]),
@@ -60,14 +61,14 @@ function findRollout(service, instances, events) {
         began,
         ended: earlier.length ? undefined : Math.max(replaced.at(-1)?.at ?? 0, ...later.map(readyTime)),
         done: starts.length,
-        total: instances.filter(it => it.state === 'UP').length,
+        total: instances.filter(it => STATES[it.state].isUp).length,
         starts,
     };
 }
 
 /** @param {Instance} instance */
 function readyTime(instance) {
-    return instance.since ?? instance.started;
+    return instance.state === 'AVOIDED' ? instance.started : (instance.since ?? instance.started);
 }
 
 /**

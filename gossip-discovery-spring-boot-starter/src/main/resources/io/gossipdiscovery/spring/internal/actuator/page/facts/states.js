@@ -1,5 +1,6 @@
 /* The states of an instance: their names and shapes, and why callers avoid instances in them. */
 
+import { whyFewerCalls } from './calls.js';
 import { clock, clockWithSeconds, countOf, duration, listOf, MINUTE, numberWord, toTime } from './text.js';
 
 /** @import { CallStatus } from '../endpoint.js' */
@@ -12,11 +13,13 @@ import { clock, clockWithSeconds, countOf, duration, listOf, MINUTE, numberWord,
  * @type {Record<CallStatus, State>}
  */
 export const STATES = {
-    UP: { label: 'up', shape: 'up' },
+    UP: { label: 'up', shape: 'up', isUp: true },
+    WARMING_UP: { label: 'warming up', shape: 'warming-up', isUp: true },
     STARTING: { label: 'starting', shape: 'starting', isPlanned: true },
     DRAINING: { label: 'draining', shape: 'draining', isPlanned: true },
     OUT_OF_SERVICE: { label: 'out of service', shape: 'out-of-service', isPlanned: true },
     UNKNOWN: { label: 'unknown status', shape: 'out-of-service', isPlanned: true },
+    AVOIDED: { label: 'avoided', shape: 'avoided', isUp: true },
     EJECTED: { label: 'ejected', shape: 'ejected' },
     FLAPPING: { label: 'flapping', shape: 'flapping' },
     SUSPECT: { label: 'suspect', shape: 'suspect', isNotReplying: true },
@@ -62,7 +65,7 @@ export function stateText(instance, now) {
 }
 
 /**
- * Explains why some instances get no calls, or get them although they are not up. They have the same reason and state.
+ * Explains why some instances get no calls or fewer, or get them although they are not up. They have the same reason and state.
  *
  * @param {Instance[]} instances
  * @param {number} now
@@ -70,6 +73,9 @@ export function stateText(instance, now) {
 export function reasonText(instances, now) {
     const [first] = instances;
     const isOne = instances.length === 1;
+    if (first.callable && STATES[first.state].isUp) {
+        return whyFewerCalls(first);
+    }
     if (first.callable) {
         const isPenalty = first.state === 'FLAPPING' || first.state === 'EJECTED';
         const state = isPenalty ? 'Has failed lately.' : stateReasonText(instances, now);

@@ -8,27 +8,38 @@ import { drawShape, html } from '../lib/draw.js';
 
 /** @import { Instance, View } from '../types.js' */
 
-/** @typedef {{ name: string, shape: string, text: string, isOurs: boolean, show?: string, find?: string }} Cause */
+/** @typedef {{ name: string, shape: string, text: string, who: string, show?: string, find?: string }} Cause */
 
 /** With more instances than this, one line stands for all with the same cause. */
-const MAX_LINES = 8;
+export const MAX_LINES = 8;
 
 /** Reasons that apply only to the calls of this application. */
 const OWN_REASONS = ['FILTERED', 'CALL_FAILED', 'EJECTED'];
 
+const BY_US = 'by this application only';
+const BY_ALL = 'by all callers';
+
 /** @param {View} view */
 export function drawNotCalled(view) {
     const instances = view.instances.filter(it => it.service && !it.callable);
-    const lines = [...listAbsent(view), ...listCauses(instances, view)];
+    return drawCauses('not-called', 'Not called now, and why', [...listAbsent(view), ...listCauses(instances, view)]);
+}
+
+/**
+ * @param {string} id
+ * @param {string} title
+ * @param {Cause[]} lines
+ */
+export function drawCauses(id, title, lines) {
     return lines.length > 0 && html`
-        <section aria-labelledby="not-called">
-            <h2 id="not-called">Not called now, and why</h2>
+        <section aria-labelledby=${id}>
+            <h2 id=${id}>${title}</h2>
             <ul class="rows">
-                ${lines.map(({ name, shape, text, isOurs, show, find }) => html`
+                ${lines.map(({ name, shape, text, who, show, find }) => html`
                     <li key=${`${shape} ${name}`} class="clickable" data-show=${show} data-query=${find}>
                         <span class="what">${drawShape(shape)}<button class="plain">${name}</button></span>
                         <span class="why">${text}</span>
-                        <span class="who">${isOurs ? 'by this application only' : 'by all callers'}</span>
+                        <span class="who">${who}</span>
                     </li>`)}
             </ul>
         </section>`;
@@ -46,8 +57,8 @@ function listAbsent({ absent }) {
         .sort((a, b) => Number(a.state === 'UNKNOWN') - Number(b.state === 'UNKNOWN'));
     const lines = all
         .slice(0, MAX_LINES)
-        .map(it => ({ name: it.name, shape: 'absent', text: absentReason(it), isOurs: false, find: it.name }));
-    const more = { name: `${all.length - MAX_LINES} more`, shape: 'absent', isOurs: false };
+        .map(it => ({ name: it.name, shape: 'absent', text: absentReason(it), who: BY_ALL, find: it.name }));
+    const more = { name: `${all.length - MAX_LINES} more`, shape: 'absent', who: BY_ALL };
     return all.length > MAX_LINES ? [...lines, { ...more, text: 'Have no instance. See the services above.' }] : lines;
 }
 
@@ -70,7 +81,7 @@ function listCauses(instances, { rollouts, now }) {
         .sort(([, a], [, b]) => urgency(a, now) - urgency(b, now))
         .map(([cause, all]) => {
             const [{ name, label, state, reason }] = all;
-            const line = { shape: STATES[state].shape, isOurs: OWN_REASONS.includes(reason ?? '') };
+            const line = { shape: STATES[state].shape, who: OWN_REASONS.includes(reason ?? '') ? BY_US : BY_ALL };
             if (all.length === 1) {
                 return { ...line, name: label, text: reasonText(all, now), show: name };
             }
@@ -95,7 +106,7 @@ function urgency([first], now) {
 }
 
 /** @param {Instance[]} instances */
-function nameOfGroup(instances) {
+export function nameOfGroup(instances) {
     const [{ service }] = instances;
     if (instances.every(it => it.service === service)) {
         return `${instances.length} of ${service}`;

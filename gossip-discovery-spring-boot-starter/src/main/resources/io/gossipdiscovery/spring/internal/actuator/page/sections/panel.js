@@ -1,6 +1,7 @@
 /* The panel on the right, which explains one instance. */
 
 import { pageOf, whereToLook, whoIsAffected } from '../facts/advice.js';
+import { callsText } from '../facts/calls.js';
 import { describeDetection, findPhases } from '../facts/detection.js';
 import { eventText } from '../facts/history.js';
 import { reasonText, shapeOf, STATES, stateText } from '../facts/states.js';
@@ -28,7 +29,7 @@ export function drawPanel(view) {
                 ${affected && html`<h3>Who is affected</h3><p>${affected}</p>`}
                 ${hints.length > 0 && drawHints(hints)}
                 ${steps.length > 0 && html`
-                    <h3>${it?.state === 'UP' ? 'What happened before' : 'How it was detected'}</h3>
+                    <h3>${it && STATES[it.state].isUp ? 'What happened before' : 'How it was detected'}</h3>
                     ${phases.length > 0 && drawPhases(phases)}
                     ${drawSteps(steps)}`}
                 <p class="actions">
@@ -63,7 +64,7 @@ function explain(view) {
         it,
         ...headline(it, steps, now),
         affected: whoIsAffected(it, cluster, explanation?.calls),
-        hints: it.state === 'UP' ? [] : whereToLook(it, view, steps),
+        hints: ['UP', 'WARMING_UP'].includes(it.state) ? [] : whereToLook(it, view, steps),
         phases: findPhases(it, steps, now),
         steps: describeDetection(steps, view, explanation),
         facts: listFacts(it, now),
@@ -122,6 +123,7 @@ function listFacts(it, now) {
         ['Address', it.service && it.endpoint],
         ['Node', it.node],
         ['Version', it.version],
+        ['Our calls', it.calls ? callsText(it.calls) : ''],
         ['Zone', [it.region, it.zone].filter(Boolean).join(', ')],
         ['Started', `${duration(now - it.started)} ago`],
         ['Its view', pageOf(it) ?? ''],

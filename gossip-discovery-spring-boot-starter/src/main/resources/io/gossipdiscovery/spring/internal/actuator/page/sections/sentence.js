@@ -5,6 +5,7 @@ import { similarService } from '../facts/search.js';
 import { RECENT_DEATH, STATES, stateText } from '../facts/states.js';
 import { clock, clockWithSeconds, countOf, duration, listOf, SECOND } from '../facts/text.js';
 import { html } from '../lib/draw.js';
+import { avoidedSentence } from './called-less.js';
 
 /** @import { Cluster, Instance, Row, Sentence, View } from '../types.js' */
 
@@ -86,9 +87,12 @@ function findTrouble(view) {
     const notReplying = instances.filter(
         it => STATES[it.state].isNotReplying && it.since && now - it.since >= LONG_NO_REPLY,
     );
+    const avoided = instances.filter(it => it.state === 'AVOIDED' && it.calls?.lasting);
+    const isLatest = avoided.some(it => [...dead, ...notReplying].every(lost => (lost.since ?? 0) < (it.since ?? 0)));
     return (
         alarm(lostServices(view) ?? unknownServices(view) ?? lostHalf(instances, now)) ??
         startingServices(view) ??
+        avoidedSentence(cluster, isLatest ? avoided : []) ??
         lostInstances(cluster, dead, ['died at', 'were lost, the last at'], Math.max) ??
         lostInstances(cluster, notReplying, ['has not replied since', 'have not replied since'], Math.min)
     );
@@ -306,7 +310,7 @@ function allWell({ cluster }) {
             effect: cluster.others.length ? 'No member has a service yet.' : 'No other member found yet; this node keeps looking.',
         };
     }
-    const notUp = services.filter(([, all]) => all.every(it => it.state !== 'UP')).map(([name]) => name);
+    const notUp = services.filter(([, all]) => all.every(it => !STATES[it.state].isUp)).map(([name]) => name);
     if (notUp.length) {
         return {
             fact: html`${drawNames(notUp)} ${notUp.length === 1 ? 'has' : 'have'} no instance that is up.`,
@@ -342,7 +346,7 @@ function searchResult(view) {
             effect: '',
         };
     }
-    const up = instances.filter(it => it.state === 'UP').length;
+    const up = instances.filter(it => STATES[it.state].isUp).length;
     const zone = query.match(/\bzone:(\S+)/)?.[1];
     const count = up === instances.length ? `All ${up}` : `${up} of ${instances.length}`;
     return {

@@ -1,12 +1,14 @@
 /* Up to 12 instances: a column for each service, with address, version and age of its instances. */
 
 import { absentState } from '../facts/absent.js';
+import { callsText } from '../facts/calls.js';
 import { shapeOf, stateText } from '../facts/states.js';
 import { duration } from '../facts/text.js';
 import { drawShape, html } from '../lib/draw.js';
 import { inPlaces, tileName } from './tiles.js';
 import { canTry } from './try-it.js';
 
+/** @import { FiguresDescriptor } from '../endpoint.js' */
 /** @import { AbsentService, Cluster, Instance, Row, View } from '../types.js' */
 
 /**
@@ -62,8 +64,19 @@ function drawLargeTile({ cluster, now, shown }, it) {
             <button class="tile" data-show=${it.name} data-key=${it.key} aria-label=${tileName(it)}>
                 ${drawShape(shapeOf(it))}
             </button>
-            <span>${text}</span>
+            <span>${text}${it.calls && drawCalls(it.calls)}</span>
         </li>`;
+}
+
+/**
+ * Draws the instance's share of this application's calls as a bar, and its figures.
+ *
+ * @param {FiguresDescriptor} calls
+ */
+function drawCalls(calls) {
+    return html`
+        <span class="share"><span style=${{ width: `${calls.share * 100}%` }}></span></span>
+        <small>${callsText(calls)}</small>`;
 }
 
 /**

@@ -80,7 +80,7 @@ function mostInteresting(rows) {
  * @param {Instance[]} all
  */
 function drawServiceName(service, all) {
-    const up = all.filter(it => it.state === 'UP');
+    const up = all.filter(it => STATES[it.state].isUp);
     const versions = [...Map.groupBy(up, it => it.version)].sort(
         ([, [a]], [, [b]]) => Number(b.isLatest) - Number(a.isLatest),
     );
@@ -93,7 +93,7 @@ function drawServiceName(service, all) {
         ${isRollout && html`
             <small class="versions">
                 ${versions.slice(0, 2).map(([version, list]) => html`
-                    <span>${drawShape(shapeOf(list[0]))} ${version || 'none'} ×${list.length}</span>`)}
+                    <span>${drawShape(list[0].isLatest ? 'up' : 'up-older')} ${version || 'none'} ×${list.length}</span>`)}
             </small>`}`;
 }
 
@@ -141,7 +141,8 @@ function drawTile(it, shown) {
  */
 function cellText(service, zone, instances) {
     const others = instances.filter(it => it.state !== 'UP');
-    const up = instances.length ? `${instances.length - others.length} of ${instances.length} up` : 'none';
+    const count = instances.filter(it => STATES[it.state].isUp).length;
+    const up = instances.length ? `${count} of ${instances.length} up` : 'none';
     const names = others.slice(0, 5).map(it => `${it.label} ${STATES[it.state].label}`);
     return `${service}${zone && `, zone ${zone}`}: ${[up, ...names].join(', ')}`;
 }

@@ -1,5 +1,6 @@
 /* The section "Services". Few instances get a column for each service, more of them a table. */
 
+import { callsText } from '../facts/calls.js';
 import { reasonText, stateText } from '../facts/states.js';
 import { compareNames } from '../facts/text.js';
 import { html, memoize } from '../lib/draw.js';
@@ -65,6 +66,7 @@ export function drawTooltip({ cluster, now, hint }) {
         <div id="tooltip" role="tooltip" style=${{ left: `${hint.left}px`, top: `${hint.top}px` }}>
             <b>${it.label}</b>, ${stateText(it, now)}<br />
             ${(it.state !== 'UP' || it.reason) && html`${reasonText([it], now)}<br />`}
+            ${it.calls && html`${callsText(it.calls)}<br />`}
             ${facts.filter(Boolean).join(', ')}
         </div>`;
 }

@@ -1,6 +1,7 @@
 /* The section "Try it", for the first day with a few instances on one machine. */
 
 import { byService } from '../facts/cluster.js';
+import { STATES } from '../facts/states.js';
 import { HOUR } from '../facts/text.js';
 import { drawShape, html } from '../lib/draw.js';
 
@@ -23,7 +24,7 @@ export function canTry({ cluster, query, rollouts, now }) {
     const isCalm =
         !cluster.absent.length &&
         !rollouts.length &&
-        instances.every(it => it.service === self.services[0] || ['UP', 'STARTING'].includes(it.state));
+        instances.every(it => it.service === self.services[0] || STATES[it.state].isUp || it.state === 'STARTING');
     return cluster.isOnOneMachine && isSmall && isNew && isCalm && !query && self.services.length > 0;
 }
 

@@ -1,0 +1,66 @@
+/* The section "Called less, and why", and the sentence about it. These instances are up, and can be called. */
+
+import { whyFewerCalls } from '../facts/calls.js';
+import { callable } from '../facts/cluster.js';
+import { stateFact, STATES } from '../facts/states.js';
+import { clock, countOf } from '../facts/text.js';
+import { html } from '../lib/draw.js';
+import { drawCauses, MAX_LINES, nameOfGroup } from './not-called.js';
+
+/** @import { Cluster, Instance, View } from '../types.js' */
+/** @import { Cause } from './not-called.js' */
+
+/** Other callers decide for themselves. This node does not know what they do. */
+const WHO = 'by this application';
+
+/** @param {View} view */
+export function drawCalledLess({ instances }) {
+    const lines = ['AVOIDED', 'WARMING_UP'].flatMap(state => {
+        const all = instances.filter(it => it.state === state);
+        return all.length > MAX_LINES ? [lineOfAll(all)] : all.map(lineOf);
+    });
+    return drawCauses('called-less', 'Called less, and why', lines);
+}
+
+/**
+ * @param {Instance} it
+ * @returns {Cause}
+ */
+function lineOf(it) {
+    return { name: it.label, shape: STATES[it.state].shape, text: whyFewerCalls(it), who: WHO, show: it.name };
+}
+
+/**
+ * @param {Instance[]} all in the same state
+ * @returns {Cause}
+ */
+function lineOfAll(all) {
+    const [{ state }] = all;
+    const text = state === 'AVOIDED' ? 'Fail or are slow.' : 'New, so they get a growing share.';
+    return { name: nameOfGroup(all), shape: STATES[state].shape, text, who: WHO, find: stateFact(state) };
+}
+
+/**
+ * Returns the sentence for avoided instances. It has no figures, because screen readers would read each change.
+ *
+ * @param {Cluster} cluster
+ * @param {Instance[]} avoided
+ */
+export function avoidedSentence({ instances }, avoided) {
+    if (!avoided.length) {
+        return undefined;
+    }
+    const [{ name, label, service, calls }] = avoided;
+    const time = clock(Math.min(...avoided.flatMap(it => it.since ?? [])));
+    const others = callable(instances).filter(it => it.service === service && it.state !== 'AVOIDED').length;
+    const link = html`<button class="link" data-show=${name}>${label}</button>`;
+    return {
+        fact:
+            avoided.length === 1
+                ? html`${link} has been ${calls?.state === 'SLOW' ? 'slow' : 'failing calls'} since ${time}.`
+                : `${avoided.length} instances have been slow or failing since ${time}.`,
+        effect: avoided.every(it => it.service === service)
+            ? `This application prefers the other ${others === 1 ? 'instance' : countOf(others, 'instance')} of ${service}.`
+            : 'This application prefers the other instances of these services.',
+    };
+}
