@@ -26,6 +26,14 @@ final class SampleInstances implements AutoCloseable {
     private static final int LAST_PORT = 7955;
 
     private final List<SampleProcess> all = new ArrayList<>();
+    private final boolean haveFaults;
+
+    /**
+     * @param haveFaults whether to add {@link Faults} to the instances
+     */
+    SampleInstances(boolean haveFaults) {
+        this.haveFaults = haveFaults;
+    }
 
     /**
      * Starts several instances at once and waits until their web servers listen.
@@ -61,7 +69,8 @@ final class SampleInstances implements AutoCloseable {
 
     /** Starts an instance at a web port, 0 for any. Does not wait for it. */
     SampleProcess startAtPort(int webPort) {
-        SampleProcess process = SampleProcess.start("sample-app-" + (all.size() + 1), webPort);
+        SampleProcess process =
+                SampleProcess.start("sample-app-" + (all.size() + 1), webPort, haveFaults);
         all.add(process);
         return process;
     }

@@ -7,6 +7,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.net.URL;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -31,10 +32,12 @@ final class SampleProcess implements AutoCloseable {
     private static final HttpClient CLIENT =
             HttpClient.newBuilder().connectTimeout(REQUEST_LIMIT).build();
 
+    private final String name;
     private final Process process;
     private final Path output;
 
-    private SampleProcess(Process process, Path output) {
+    private SampleProcess(String name, Process process, Path output) {
+        this.name = name;
         this.process = process;
         this.output = output;
     }
@@ -44,15 +47,17 @@ final class SampleProcess implements AutoCloseable {
      *
      * @param name id of the instance, and name of its log file
      * @param webPort 0 for any port
+     * @param hasFaults whether to add {@link Faults} to the application
      */
-    static SampleProcess start(String name, int webPort) {
+    static SampleProcess start(String name, int webPort, boolean hasFaults) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         // Three JVMs on a small machine: little heap, one collector thread, quick compilation.
         command.addAll(List.of("-Xmx160m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
         String more = System.getProperty("sample.jvm", "");
         command.addAll(more.isBlank() ? List.of() : List.of(more.trim().split(" +")));
-        command.addAll(List.of("-jar", jar().toString(), "--server.port=" + webPort));
+        command.addAll(hasFaults ? jarWithFaults() : List.of("-jar", jar().toString()));
+        command.add("--server.port=" + webPort);
         command.add("--gossip.discovery.instance-id=" + name);
         command.add("--management.endpoint.shutdown.access=unrestricted");
         try {
@@ -66,10 +71,20 @@ final class SampleProcess implements AutoCloseable {
                             .start();
             // Whoever interrupts us leaves nothing running either.
             Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
-            return new SampleProcess(process, output);
+            return new SampleProcess(name, process, output);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private static List<String> jarWithFaults() {
+        URL classes = Faults.class.getProtectionDomain().getCodeSource().getLocation();
+        return List.of(
+                "-Dloader.path=" + Path.of(URI.create(classes.toString())),
+                "-cp",
+                jar().toString(),
+                "org.springframework.boot.loader.launch.PropertiesLauncher",
+                "--spring.main.sources=" + Faults.class.getName());
     }
 
     private static Path jar() {
@@ -90,6 +105,10 @@ final class SampleProcess implements AutoCloseable {
         return matcher.find() ? Integer.parseInt(matcher.group(1)) : 0;
     }
 
+    String name() {
+        return name;
+    }
+
     long pid() {
         return process.pid();
     }
@@ -106,6 +125,20 @@ final class SampleProcess implements AutoCloseable {
     /** The JSON that a path answers with. */
     DocumentContext get(String path) {
         return request("GET", path);
+    }
+
+    /** Returns a task that sends a request, and does not wait for the answer. */
+    Runnable sender(String path) {
+        HttpRequest request =
+                HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port() + path))
+                        .timeout(REQUEST_LIMIT)
+                        .build();
+        return () -> CLIENT.sendAsync(request, HttpResponse.BodyHandlers.discarding());
+    }
+
+    /** Changes how it answers. It must have been started with {@link Faults}. */
+    void set(Faults.Fault fault) {
+        request("POST", Faults.PATH + fault);
     }
 
     private DocumentContext request(String method, String path) {

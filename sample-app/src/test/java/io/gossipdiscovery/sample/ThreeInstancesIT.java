@@ -6,11 +6,13 @@ import com.jayway.jsonpath.DocumentContext;
 
 import io.gossipdiscovery.sample.SampleProcess.Life;
 
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +22,7 @@ import java.util.stream.Stream;
 
 /** The promise of the README, with real processes and no configuration. */
 class ThreeInstancesIT {
-    private final SampleInstances instances = new SampleInstances();
+    private final SampleInstances instances = new SampleInstances(false);
     private final List<Life> ended = new ArrayList<>();
     private final Map<String, Duration> measured = new LinkedHashMap<>();
 
@@ -52,7 +54,17 @@ class ThreeInstancesIT {
     private void callsReachEverybody(List<SampleProcess> three, Set<String> ids) {
         for (SampleProcess caller : three) {
             for (String client : List.of("", "-http-interface", "-web-client", "-rest-template")) {
-                assertThat(SampleInstances.answering(caller, "/call" + client, 9)).isEqualTo(ids);
+                // An instance whose JVM is still cold may get fewer calls for a while.
+                Set<String> answered = new HashSet<>();
+                Awaitility.await()
+                        .atMost(SampleInstances.LIMIT)
+                        .pollDelay(Duration.ZERO)
+                        .untilAsserted(
+                                () -> {
+                                    answered.addAll(
+                                            SampleInstances.answering(caller, "/call" + client, 9));
+                                    assertThat(answered).isEqualTo(ids);
+                                });
             }
         }
     }

@@ -44,5 +44,9 @@ class DemonstrationTest {
         browser.await(".last-hour:not(:has([href='#out-of-service']))", "stopped");
         demonstration.press("n");
         browser.await(".counts", "2 up");
+
+        demonstration.press("f");
+        demonstration.startCalls();
+        browser.await("#called-less + ul [data-show='sample-app-4']", "calls failed; the others");
     }
 }
