@@ -10,7 +10,8 @@ import java.time.Duration;
  * @param time average time until the answer; zero if no call has ended
  * @param calls number of latest calls that {@code failures} is about, at most 50
  * @param failures how many of these have failed
- * @param state whether the instance gets fewer calls than its siblings, and why
+ * @param state whether the instance gets fewer calls than its siblings, and why. This is from the
+ *     latest choice among several instances
  * @param avoidedFor how long it has been {@code FAILING} or {@code SLOW}; otherwise zero
  */
 public record CallStatistics(

@@ -18,9 +18,6 @@ final class InstanceCalls {
      */
     private static final long MAX_RUNNING_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /** In this time, the weight of a call in {@link #recentCalls} falls to 1/e. */
-    private static final double RECENT_NANOS = TimeUnit.SECONDS.toNanos(10);
-
     /** After this many calls in a row without an answer, the instance is sick. */
     private static final int MAX_UNANSWERED = 3;
 
@@ -47,13 +44,11 @@ final class InstanceCalls {
     private volatile int unanswered;
     private volatile @Nullable Long avoidedSinceNanos;
     private volatile boolean isHeldBack;
+    private volatile RecentCalls recent = RecentCalls.NONE;
     private long started;
-    private long startedNanos;
 
     /** The highest number of a call that the instance has answered. */
     private long answered = -1;
-
-    private double recentCalls;
 
     InstanceCalls(ServiceCalls service, double lastTurn, long nowNanos) {
         this.service = service;
@@ -101,18 +96,18 @@ final class InstanceCalls {
     boolean isSick(long nowNanos) {
         running(nowNanos);
         return (unanswered >= MAX_UNANSWERED || averages.mostlyFail())
-                && hasStartedWithin(IDLE_NANOS, nowNanos);
+                && recent.hasOneWithin(IDLE_NANOS, nowNanos);
     }
 
     synchronized Balancer.Call start(long nowNanos) {
         if (started == 0) {
             averages = Averages.none(nowNanos);
-        } else if (!hasStartedWithin(IDLE_NANOS, nowNanos)) {
+        } else if (!recent.hasOneWithin(IDLE_NANOS, nowNanos)) {
             averages = averages.withoutCounts();
             unanswered = 0;
         }
-        recentCalls = recentCalls(nowNanos) + 1;
-        startedNanos = nowNanos;
+        recent = recent.plusOne(nowNanos);
+        service.countCall(nowNanos);
         usedNanos = nowNanos;
         RunningCall call = new RunningCall(started++, nowNanos);
         running.add(call);
@@ -162,14 +157,6 @@ final class InstanceCalls {
         runningCount = running.size();
     }
 
-    synchronized boolean hasStartedWithin(long nanos, long nowNanos) {
-        return started > 0 && nowNanos - startedNanos < nanos;
-    }
-
-    synchronized double recentCalls(long nowNanos) {
-        return recentCalls * Math.exp(-Math.max(0, nowNanos - startedNanos) / RECENT_NANOS);
-    }
-
     private synchronized int open(long nowNanos) {
         expire(nowNanos);
         return (int) running.stream().filter(call -> !call.hasEnded).count();
@@ -186,7 +173,7 @@ final class InstanceCalls {
             state = latest.isMainlySlow(service.reference(nowNanos)) ? State.SLOW : State.FAILING;
             avoidedFor = Duration.ofNanos(Math.max(0, nowNanos - since));
         }
-        double own = recentCalls(nowNanos);
+        double own = recent.at(nowNanos);
         return new CallStatistics(
                 own == 0 ? 0 : Math.min(1, own / service.recentCalls(nowNanos)),
                 open,

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.DoubleSupplier;
 
 /** The calls to the instances of one service. Thread-safe. Locks only if the catalog changes. */
@@ -30,6 +31,7 @@ final class ServiceCalls {
     private final Map<Target, InstanceCalls> instances = new ConcurrentHashMap<>();
     private final AtomicLong turns = new AtomicLong();
     private final AtomicLong referenceNanos;
+    private final AtomicReference<RecentCalls> recent = new AtomicReference<>(RecentCalls.NONE);
     private volatile Reference reference = Reference.NONE;
     private volatile @Nullable List<CatalogEntry> entries;
     private volatile Set<Target> listed = Set.of();
@@ -123,14 +125,17 @@ final class ServiceCalls {
         return reference;
     }
 
+    void countCall(long nowNanos) {
+        recent.updateAndGet(it -> it.plusOne(nowNanos));
+    }
+
     /** Returns whether the service has had a call in the last minutes. */
     boolean isCalled(long nowNanos) {
-        return instances.values().stream()
-                .anyMatch(it -> it.hasStartedWithin(REMEMBERED_NANOS, nowNanos));
+        return recent.get().hasOneWithin(REMEMBERED_NANOS, nowNanos);
     }
 
     /** Returns the number of recent calls to all instances. */
     double recentCalls(long nowNanos) {
-        return instances.values().stream().mapToDouble(it -> it.recentCalls(nowNanos)).sum();
+        return recent.get().at(nowNanos);
     }
 }

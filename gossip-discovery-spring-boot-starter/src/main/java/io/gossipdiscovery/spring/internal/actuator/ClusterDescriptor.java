@@ -118,7 +118,7 @@ public record ClusterDescriptor(
      * @param ended number of latest calls that {@code failed} is about, at most 50
      * @param state whether it gets fewer calls than the other instances
      * @param why the reason for that in words; null if the state is NORMAL
-     * @param lasting whether it has been FAILING or SLOW for at least 5 s
+     * @param lasting whether it has been FAILING or SLOW for at least 5 s, and not for one error
      */
     public record FiguresDescriptor(
             String service,

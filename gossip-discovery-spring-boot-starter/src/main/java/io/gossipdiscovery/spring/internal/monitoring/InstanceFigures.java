@@ -39,9 +39,13 @@ public record InstanceFigures(
         return state == State.FAILING || state == State.SLOW;
     }
 
-    /** Returns whether the instance has been avoided for long enough to report it. */
+    /**
+     * Returns whether the instance has been avoided for long enough to report it. One error is not
+     * reported.
+     */
     public boolean isLasting() {
-        return avoidedFor.compareTo(LASTING) >= 0;
+        return avoidedFor.compareTo(LASTING) >= 0
+                && (state != State.FAILING || seen.failures() > 1);
     }
 
     /** Says how this instance differs from the others of its service. */

@@ -29,7 +29,10 @@ class ReadTimeoutTest {
     void aReadTimeoutStartsAProbeOfTheNode() {
         // By itself, this node probes once a minute. The test waits less for its second probe.
         ConfigurableApplicationContext caller =
-                applications.start("caller", new Class<?>[] {Clients.class}, "gossip.discovery.probe.interval=1m");
+                applications.start(
+                        "caller",
+                        new Class<?>[] {Clients.class},
+                        "gossip.discovery.probe.interval=1m");
         GossipNode node = caller.getBean(GossipNode.class);
         LoadBalancerClient client = caller.getBean(LoadBalancerClient.class);
         Answers answers = caller.getBean(Answers.class);
@@ -46,7 +49,9 @@ class ReadTimeoutTest {
                 await().atMost(Duration.ofSeconds(30))
                         .until(
                                 () -> {
-                                    assertThatIOException().isThrownBy(() -> client.execute("cart", called, timeout));
+                                    assertThatIOException()
+                                            .isThrownBy(
+                                                    () -> client.execute("cart", called, timeout));
                                     return !answers.from.isEmpty();
                                 });
             }

@@ -225,6 +225,19 @@ class AvoidedInstancesTest {
     }
 
     @Test
+    void aSingleErrorIsNotReported() {
+        call(2, call -> call.end(Outcome.SUCCESS, now + 40 * MILLI));
+        now += 3000 * MILLI;
+        send(instance(BAD), this::fail);
+
+        call(8, this::fail);
+
+        assertThat(figures(BAD).state()).isEqualTo(State.FAILING);
+        assertThat(figures(BAD).avoidedFor()).isGreaterThan(Duration.ofSeconds(5));
+        assertThat(figures(BAD).isLasting()).isFalse();
+    }
+
+    @Test
     void ifAnotherBalancerChoosesThereAreFiguresButNoState() {
         for (int i = 0; i < 30; i++) {
             send(instance(i % 3 + 1), this::fail);
