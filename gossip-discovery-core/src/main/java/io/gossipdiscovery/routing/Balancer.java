@@ -33,9 +33,9 @@ import java.util.function.Function;
  * (its time / the median time) * (its errors + 2 %) / (the fewest errors + 2 %)
  * </pre>
  *
- * <p>This factor is at most 50. It fades while the instance gets no calls, and is gone after at
- * most 49 s. No instance is excluded: if the good ones have too many running calls, or become much
- * slower, the others get calls again.
+ * <p>This factor is at most 50. It fades while the instance gets no calls, and is gone at most 49 s
+ * after its last call has ended. No instance is excluded: if the good ones have too many running
+ * calls, or become much slower, the others get calls again.
  *
  * <p>A new instance <em>warms up</em>: it starts with a tenth of the turns and of the running calls
  * of an old one. Together, new instances leave the others at most the work of one instance, or of a

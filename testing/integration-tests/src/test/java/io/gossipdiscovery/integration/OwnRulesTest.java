@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.routing.CallHistory.Target;
+import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.AfterAll;
@@ -54,7 +56,8 @@ class OwnRulesTest {
                     "retried",
                     "zoned",
                     "zoned-and-healthy",
-                    "zoned-and-failing");
+                    "zoned-and-failing",
+                    "rolled-out");
     private static final List<Map<String, String>> METADATA =
             List.of(
                     Map.of("weight", "3", "hint", "red", "zone", "a"),
@@ -127,6 +130,30 @@ class OwnRulesTest {
                 .isEqualTo(without.get(1) + without.get(2))
                 .isEqualTo(CALLS);
         assertThat(with.get(0)).isBetween(1, without.get(0) / 2);
+    }
+
+    /** Only the third instance has the path, and its running calls make it look worst. */
+    @Test
+    void retriesOfTheApplicationReachEachInstance() {
+        List<Backend> three = backends.get("rolled-out");
+        three.subList(0, 2).forEach(it -> it.answerWith("404 Not Found"));
+        Target busy = new Target("rolled-out", "127.0.0.1", three.get(2).port());
+        for (int i = 0; i < CALLS; i++) {
+            ours.getBean(ApplicationRouting.class).balancer().start(busy, System.nanoTime());
+        }
+
+        for (ConfigurableApplicationContext caller : List.of(plain, ours, plain, ours)) {
+            RestClient client = caller.getBean(RestClient.Builder.class).build();
+            List<Integer> statuses = new ArrayList<>();
+            for (int attempt = 0; attempt < 3 && !statuses.contains(200); attempt++) {
+                statuses.add(
+                        client.get()
+                                .uri("http://rolled-out/new?attempt=" + attempt)
+                                .exchange((sent, answer) -> answer.getStatusCode().value()));
+            }
+
+            assertThat(statuses).contains(200);
+        }
     }
 
     @Test

@@ -101,19 +101,25 @@ final class AdaptiveChoice extends DelegatingServiceInstanceListSupplier {
         }
         long now = System.nanoTime();
         balancer.update(node.catalog(), getServiceId(), now);
-        Target previous = failed.take(request, now);
-        return List.of(
-                balancer.choose(
-                        previous == null ? instances : without(previous, instances),
-                        migration::targetOf,
-                        now));
+        List<ServiceInstance> untried = without(failed.take(request, now), instances);
+        return List.of(balancer.choose(untried, migration::targetOf, now));
     }
 
-    /** Leaves out the instance of a previous attempt, unless all others are sick. */
-    private List<ServiceInstance> without(Target previous, List<ServiceInstance> instances) {
-        List<ServiceInstance> others =
-                instances.stream().filter(it -> !migration.targetOf(it).equals(previous)).toList();
-        return others.stream().allMatch(this::isSick) ? instances : others;
+    /**
+     * Leaves out the instances of earlier attempts, the latest first, while one remains that is not
+     * sick.
+     */
+    private List<ServiceInstance> without(List<Target> tried, List<ServiceInstance> instances) {
+        List<ServiceInstance> left = instances;
+        for (int i = tried.size() - 1; i >= 0; i--) {
+            Target target = tried.get(i);
+            List<ServiceInstance> others =
+                    left.stream().filter(it -> !migration.targetOf(it).equals(target)).toList();
+            if (!others.stream().allMatch(this::isSick)) {
+                left = others;
+            }
+        }
+        return left;
     }
 
     /** A supplier gives an instance more weight by listing it several times. */

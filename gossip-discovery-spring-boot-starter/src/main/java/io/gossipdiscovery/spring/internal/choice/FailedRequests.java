@@ -7,6 +7,9 @@ import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.client.loadbalancer.RequestData;
 import org.springframework.cloud.client.loadbalancer.RequestDataContext;
 
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReferenceArray;
@@ -14,11 +17,15 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 /**
  * Remembers where requests have just failed or been declined, so that a retry can go elsewhere.
  * Most retries do not tell the load balancer what they are, and rely on its turns. So a request
- * with the same method and URL counts as a retry. Thread-safe.
+ * with the same method and path counts as a retry. Its query may differ, for example by a
+ * signature. Thread-safe.
  */
 final class FailedRequests {
     /** Number of places. A request replaces an older one that has the same place. */
     private static final int PLACES = 1024;
+
+    /** Maximum number of instances for one request. At the limit, the oldest is forgotten. */
+    private static final int MAX_TARGETS = 16;
 
     /** A later request is no retry. */
     private static final long REMEMBERED_NANOS = TimeUnit.SECONDS.toNanos(30);
@@ -26,31 +33,58 @@ final class FailedRequests {
     private final AtomicReferenceArray<@Nullable Failure> failures =
             new AtomicReferenceArray<>(PLACES);
 
-    private record Failure(int hash, Target target, long nanos) {}
-
-    void add(Request<?> request, Target target, long nowNanos) {
-        RequestData data = dataOf(request);
-        if (data != null) {
-            int hash = hash(data);
-            failures.set(Math.floorMod(hash, PLACES), new Failure(hash, target, nowNanos));
+    /**
+     * The failures of equal requests since the last success.
+     *
+     * @param targets where they have happened, the latest last
+     * @param isTaken whether a retry has been steered. Other requests must not all follow it
+     */
+    private record Failure(int hash, List<Target> targets, long nanos, boolean isTaken) {
+        boolean isOf(int hash, long nowNanos) {
+            return this.hash == hash && nowNanos - nanos < REMEMBERED_NANOS;
         }
     }
 
-    /** Returns the instance at which an equal request has just failed, and forgets it. */
-    @Nullable Target take(@Nullable Request<?> request, long nowNanos) {
+    void ended(Request<?> request, Target target, boolean isSuccess, long nowNanos) {
         RequestData data = dataOf(request);
         if (data == null) {
-            return null;
+            return;
         }
         int hash = hash(data);
         int place = Math.floorMod(hash, PLACES);
-        Failure failure = failures.get(place);
-        return failure != null
-                        && failure.hash == hash
-                        && failures.compareAndSet(place, failure, null)
-                        && nowNanos - failure.nanos < REMEMBERED_NANOS
-                ? failure.target
-                : null;
+        Failure before = failures.get(place);
+        boolean isRepeated = before != null && before.isOf(hash, nowNanos);
+        if (!isSuccess) {
+            List<Target> targets =
+                    new ArrayList<>(before != null && isRepeated ? before.targets : List.of());
+            targets.remove(target);
+            targets.add(target);
+            if (targets.size() > MAX_TARGETS) {
+                targets.remove(0);
+            }
+            failures.set(place, new Failure(hash, targets, nowNanos, false));
+        } else if (before != null && isRepeated && before.isTaken) {
+            failures.compareAndSet(place, before, null);
+        }
+    }
+
+    /**
+     * Returns where equal requests have just failed, the latest last. Does so once for each
+     * failure.
+     */
+    List<Target> take(@Nullable Request<?> request, long nowNanos) {
+        RequestData data = dataOf(request);
+        if (data == null) {
+            return List.of();
+        }
+        int hash = hash(data);
+        int place = Math.floorMod(hash, PLACES);
+        Failure last = failures.get(place);
+        if (last == null || last.isTaken || !last.isOf(hash, nowNanos)) {
+            return List.of();
+        }
+        Failure taken = new Failure(hash, last.targets, last.nanos, true);
+        return failures.compareAndSet(place, last, taken) ? last.targets : List.of();
     }
 
     static @Nullable RequestData dataOf(@Nullable Request<?> request) {
@@ -60,6 +94,9 @@ final class FailedRequests {
     }
 
     private static int hash(RequestData data) {
-        return Objects.hash(data.getHttpMethod(), data.getUrl());
+        URI url = data.getUrl();
+        return url == null
+                ? 0
+                : Objects.hash(data.getHttpMethod(), url.getHost(), url.getRawPath());
     }
 }

@@ -65,9 +65,7 @@ public final class RunningCalls {
         if (call != null) {
             long now = System.nanoTime();
             call.end(outcome, now);
-            if (outcome != Outcome.SUCCESS) {
-                failed.add(request, target, now);
-            }
+            failed.ended(request, target, outcome == Outcome.SUCCESS, now);
         }
     }
 
