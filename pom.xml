@@ -90,6 +90,8 @@
         <grpc.version>1.84.1</grpc.version>
         <spring-grpc.version>1.1.2</spring-grpc.version>
         <jmh.version>1.37</jmh.version>
+        <jfreechart.version>1.5.6</jfreechart.version>
+        <batik.version>1.19</batik.version>
         <archunit.version>1.5.0</archunit.version>
         <picocli.version>4.7.7</picocli.version>
         <!-- The last that runs on JDK 17. -->

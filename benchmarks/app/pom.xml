@@ -40,7 +40,6 @@
         <dependency>
             <groupId>io.gossipdiscovery</groupId>
             <artifactId>gossip-discovery-spring-boot-starter</artifactId>
-            <scope>runtime</scope>
         </dependency>
     </dependencies>
 

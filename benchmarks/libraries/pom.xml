@@ -65,12 +65,12 @@
         <dependency>
             <groupId>org.jfree</groupId>
             <artifactId>jfreechart</artifactId>
-            <version>1.5.6</version>
+            <version>${jfreechart.version}</version>
         </dependency>
         <dependency>
             <groupId>org.apache.xmlgraphics</groupId>
             <artifactId>batik-svggen</artifactId>
-            <version>1.19</version>
+            <version>${batik.version}</version>
         </dependency>
     </dependencies>
 

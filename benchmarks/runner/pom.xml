@@ -23,6 +23,9 @@
         <bench>all</bench>
         <!-- How often to repeat each measurement. If empty, each benchmark uses its usual number. -->
         <bench.repeat/>
+        <!-- For the benchmark "sick": names of faults, separated by commas. If empty, all of them. -->
+        <bench.faults/>
+        <bench.seed>1</bench.seed>
     </properties>
 
     <dependencies>
@@ -47,6 +50,16 @@
             <groupId>org.openjdk.jmh</groupId>
             <artifactId>jmh-core</artifactId>
             <version>${jmh.version}</version>
+        </dependency>
+        <dependency>
+            <groupId>org.jfree</groupId>
+            <artifactId>jfreechart</artifactId>
+            <version>${jfreechart.version}</version>
+        </dependency>
+        <dependency>
+            <groupId>org.apache.xmlgraphics</groupId>
+            <artifactId>batik-svggen</artifactId>
+            <version>${batik.version}</version>
         </dependency>
     </dependencies>
 
@@ -143,6 +156,9 @@
                                     <arguments>
                                         <argument>-Dbench.directory=${project.basedir}/..</argument>
                                         <argument>-Dbench.repeat=${bench.repeat}</argument>
+                                        <argument>-Dbench.faults=${bench.faults}</argument>
+                                        <argument>-Dbench.seed=${bench.seed}</argument>
+                                        <argument>-Djava.awt.headless=true</argument>
                                         <argument>-classpath</argument>
                                         <classpath/>
                                         <argument>io.gossipdiscovery.bench.Benchmarks</argument>

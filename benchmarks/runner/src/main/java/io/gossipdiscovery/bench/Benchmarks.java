@@ -18,6 +18,7 @@ import io.gossipdiscovery.bench.cluster.SilentHost;
 import io.gossipdiscovery.bench.micro.MicroBenchmarks;
 import io.gossipdiscovery.bench.report.Benchmark;
 import io.gossipdiscovery.bench.report.Row;
+import io.gossipdiscovery.bench.sick.SickInstance;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -66,6 +67,7 @@ public final class Benchmarks {
         all.put("calls-retry", List.of(new FailedCalls(Discovery.GOSSIP, true, 5, SHORT)));
         all.put("restart", List.of(new RollingRestart(Discovery.GOSSIP, false, 3)));
         all.put("restart-retry", List.of(new RollingRestart(Discovery.GOSSIP, true, 3)));
+        all.put("sick", List.of(new SickInstance()));
         for (Discovery discovery : Discovery.values()) {
             all.put("compare-" + discovery.name().toLowerCase(Locale.ROOT), comparison(discovery));
         }

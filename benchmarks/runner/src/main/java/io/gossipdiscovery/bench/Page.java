@@ -2,6 +2,7 @@ package io.gossipdiscovery.bench;
 
 import io.gossipdiscovery.bench.calls.Discovery;
 import io.gossipdiscovery.bench.report.Row;
+import io.gossipdiscovery.bench.sick.SickInstance;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -26,8 +27,8 @@ record Page(Path repository) {
             Pattern.compile("(?s)(<!-- measured: ([a-z-]+) -->\n).*?(<!-- end -->)");
 
     void write() throws Exception {
-        if (!Discovery.CONSUL.isInstalled()) {
-            throw new IllegalStateException("The page needs the program consul on the PATH");
+        if (!Discovery.CONSUL.isInstalled() || !SickInstance.isInstalled()) {
+            throw new IllegalStateException("The page needs consul and haproxy on the PATH");
         }
         Path libraries = repository.resolve("benchmarks/libraries/target");
         Map<String, String> blocks = new LinkedHashMap<>();
@@ -46,6 +47,8 @@ record Page(Path repository) {
                         "partition"));
         blocks.put("large-cluster", table("250-nodes", "1000-nodes"));
         blocks.put("calls", table("calls", "restart"));
+        measure("sick");
+        blocks.put("sick", Files.readString(SickInstance.directory().resolve("tables.md")));
         blocks.put("cost", table("cost", "cost-cds"));
         Map<String, List<Row>> registries = new LinkedHashMap<>();
         registries.put("gossip-discovery", measure("compare-gossip"));
@@ -58,11 +61,17 @@ record Page(Path repository) {
         Files.writeString(page, replace(Files.readString(page), blocks));
         for (String chart :
                 List.of("killed-light", "killed-dark", "libraries-light", "libraries-dark")) {
-            Files.copy(
-                    libraries.resolve(chart + ".svg"),
-                    repository.resolve("docs/images/" + chart + ".svg"),
-                    StandardCopyOption.REPLACE_EXISTING);
+            copyChart(libraries, chart);
         }
+        copyChart(SickInstance.directory(), "sick-light");
+        copyChart(SickInstance.directory(), "sick-dark");
+    }
+
+    private void copyChart(Path directory, String chart) throws IOException {
+        Files.copy(
+                directory.resolve(chart + ".svg"),
+                repository.resolve("docs/images/" + chart + ".svg"),
+                StandardCopyOption.REPLACE_EXISTING);
     }
 
     private String describeRun() throws IOException {

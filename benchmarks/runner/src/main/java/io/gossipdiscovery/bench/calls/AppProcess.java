@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** A Spring Boot application in a JVM of its own. */
-record AppProcess(ChildProcess process, AppReport report) implements AutoCloseable {
+public record AppProcess(ChildProcess process, AppReport report) implements AutoCloseable {
 
     /** Starts a jar with some Spring properties. Does not wait until it is ready. */
     static AppProcess start(String jar, List<String> properties) {
@@ -18,7 +18,7 @@ record AppProcess(ChildProcess process, AppReport report) implements AutoCloseab
     }
 
     /** Starts the application that {@code jvmArguments} select. The name marks its output. */
-    static AppProcess start(String name, List<String> jvmArguments, List<String> properties) {
+    public static AppProcess start(String name, List<String> jvmArguments, List<String> properties) {
         List<String> command = new ArrayList<>(List.of(ChildProcess.java(), "-Xmx256m"));
         command.addAll(jvmArguments);
         command.addAll(List.of("--server.port=0", "--logging.level.root=error"));
@@ -36,7 +36,7 @@ record AppProcess(ChildProcess process, AppReport report) implements AutoCloseab
         return new AppProcess(process, report);
     }
 
-    static Path jar(String name) {
+    public static Path jar(String name) {
         Path benchmarks = Path.of(System.getProperty("bench.directory"));
         return Stream.of(
                         "app",
@@ -52,7 +52,7 @@ record AppProcess(ChildProcess process, AppReport report) implements AutoCloseab
     }
 
     /** Waits until the application is ready and returns the port of its web server. */
-    String port() {
+    public String port() {
         RealCluster.await(
                 "an application is ready",
                 () -> report.readyAt() != 0 || !process.isAlive(),

@@ -1,0 +1,119 @@
+package io.gossipdiscovery.bench.sick;
+
+import io.gossipdiscovery.bench.calls.AppProcess;
+import io.gossipdiscovery.bench.calls.Machine;
+
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+
+/** Three providers, each in its own JVM, and one JVM with all callers. */
+final class Applications implements AutoCloseable {
+    static final int PROVIDERS = 3;
+
+    private static final List<String> PROVIDER =
+            List.of(
+                    "bench.role=provider",
+                    "spring.application.name=provider",
+                    // Only the pools of workers limit the calls, so one fault cannot reach others.
+                    "server.tomcat.threads.max=4000",
+                    "server.tomcat.accept-count=1000",
+                    "server.tomcat.max-keep-alive-requests=-1");
+
+    private static final List<String> CALLERS =
+            List.of(
+                    "bench.role=callers",
+                    "gossip.discovery.registration.enabled=false",
+                    "gossip.discovery.join.required=true",
+                    // On loopback, the default is no warm-up.
+                    "gossip.discovery.load-balancer.warm-up=60s",
+                    "spring.cloud.loadbalancer.retry.enabled=false",
+                    // It needs less CPU than the JDK's HttpClient.
+                    "spring.http.clients.imperative.factory=simple",
+                    "spring.http.clients.connect-timeout=1s",
+                    "spring.http.clients.read-timeout=5s");
+
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final String cluster = "bench-" + UUID.randomUUID();
+    private final String seedPort = Machine.freePort();
+    private final List<AppProcess> providers = new ArrayList<>();
+    private final AppProcess callers;
+
+    Applications() {
+        for (int i = 0; i < PROVIDERS; i++) {
+            providers.add(start("provider", i == 0 ? seedPort : "0", PROVIDER));
+        }
+        callers = start("callers", "0", CALLERS);
+    }
+
+    private AppProcess start(String name, String gossipPort, List<String> more) {
+        List<String> properties = new ArrayList<>(more);
+        properties.add("gossip.discovery.cluster=" + cluster);
+        properties.add("gossip.discovery.bind.port=" + gossipPort);
+        properties.add("gossip.discovery.seeds=127.0.0.1:" + seedPort);
+        properties.add("management.observations.enable.http=false");
+        return AppProcess.start(
+                name,
+                List.of(
+                        "-Xmx1g",
+                        // The second compiler would take the CPU from the calls for minutes.
+                        "-XX:TieredStopAtLevel=1",
+                        "-Dhttp.maxConnections=200",
+                        "-jar",
+                        AppProcess.jar("gossip").toString()),
+                properties);
+    }
+
+    /** Returns the ports of the providers. The first one is the one that becomes sick. */
+    List<String> ports() {
+        return providers.stream().map(AppProcess::port).toList();
+    }
+
+    void offer(String port, String service, String host) {
+        send("PUT", port, "/services/" + service + "?host=" + host);
+    }
+
+    void startCaller(String name, Contestant choice, List<String> services) {
+        String query = "?choice=" + choice.id() + "&services=" + String.join(",", services);
+        send("PUT", callers.port(), "/callers/" + name + query);
+    }
+
+    /** Makes the calls of a plan. See {@code Callers.play} of the application. */
+    CompletableFuture<String> play(long startNanos, String plan) {
+        return request("POST", callers.port(), "/calls?start=" + startNanos, plan);
+    }
+
+    void send(String method, String port, String path) {
+        request(method, port, path, "").join();
+    }
+
+    private CompletableFuture<String> request(
+            String method, String port, String path, String body) {
+        HttpRequest request =
+                HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+                        .header("Content-Type", "text/plain")
+                        .method(method, BodyPublishers.ofString(body))
+                        .build();
+        return http.sendAsync(request, BodyHandlers.ofString())
+                .thenApply(
+                        response -> {
+                            if (response.statusCode() != 200) {
+                                throw new IllegalStateException(response + ": " + response.body());
+                            }
+                            return response.body();
+                        });
+    }
+
+    @Override
+    public void close() {
+        callers.close();
+        providers.forEach(AppProcess::close);
+    }
+}

@@ -1,0 +1,64 @@
+package io.gossipdiscovery.bench.sick;
+
+import io.gossipdiscovery.bench.report.Durations;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.stream.LongStream;
+
+/** The ended calls of one contestant. */
+record Calls(List<Call> all) {
+    /** A healed instance has its share again if it answers at least 31 % for this long. */
+    private static final Duration WINDOW = Duration.ofSeconds(10);
+
+    static final double MIN_PERCENT = 31;
+    static final double MAX_PERCENT = 35;
+
+    /**
+     * An ended call.
+     *
+     * @param dueNanos planned start, after the start of the trial
+     * @param nanos time from the planned start to the end
+     * @param status HTTP status, or 0 if there was no answer
+     * @param provider number of the provider that has answered, or -1. Number 0 is the sick one
+     */
+    record Call(long dueNanos, long nanos, int status, int provider) {
+        boolean isOk() {
+            return status == 200;
+        }
+    }
+
+    /** Returns the calls that were due in a period. */
+    Calls during(Duration start, Duration length) {
+        long from = start.toNanos();
+        long to = start.plus(length).toNanos();
+        return new Calls(
+                all.stream().filter(it -> it.dueNanos() >= from && it.dueNanos() < to).toList());
+    }
+
+    double failedPercent() {
+        return 100.0 * all.stream().filter(call -> !call.isOk()).count() / all.size();
+    }
+
+    /** Failed calls count too, with the time until they have failed. */
+    double p99Millis() {
+        Durations durations = new Durations();
+        all.forEach(call -> durations.add(call.nanos()));
+        return 1000 * durations.seconds(99);
+    }
+
+    /** Returns the percentage of all calls that a provider has answered well. */
+    double percentOf(int provider) {
+        return 100.0
+                * all.stream().filter(it -> it.isOk() && it.provider() == provider).count()
+                / all.size();
+    }
+
+    /** Returns the seconds until the sick provider has its share again, if that was seen. */
+    OptionalLong secondsUntilShare(Duration healedAt, Duration watched) {
+        return LongStream.rangeClosed(0, watched.minus(WINDOW).toSeconds())
+                .filter(it -> during(healedAt.plusSeconds(it), WINDOW).percentOf(0) >= MIN_PERCENT)
+                .findFirst();
+    }
+}

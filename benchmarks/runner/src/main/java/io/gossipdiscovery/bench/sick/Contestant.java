@@ -1,0 +1,21 @@
+package io.gossipdiscovery.bench.sick;
+
+import java.util.Locale;
+
+/** Who chooses the instance. */
+enum Contestant {
+    ROUND_ROBIN("round robin"),
+    HAPROXY("HAProxy"),
+    ADAPTIVE("gossip-discovery");
+
+    final String title;
+
+    Contestant(String title) {
+        this.title = title;
+    }
+
+    /** Except for HAProxy, this is the value of {@code load-balancer.choice}. */
+    String id() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}
