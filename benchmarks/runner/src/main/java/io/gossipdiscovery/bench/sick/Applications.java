@@ -58,7 +58,7 @@ final class Applications implements AutoCloseable {
         properties.add("gossip.discovery.cluster=" + cluster);
         properties.add("gossip.discovery.bind.port=" + gossipPort);
         properties.add("gossip.discovery.seeds=127.0.0.1:" + seedPort);
-        properties.add("management.observations.enable.http=false");
+        properties.add("management.observations.enable.all=false");
         return AppProcess.start(
                 name,
                 List.of(

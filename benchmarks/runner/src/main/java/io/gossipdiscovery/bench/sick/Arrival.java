@@ -50,6 +50,6 @@ record Arrival(long dueNanos, int caller, long millis, double luck, boolean isBr
     }
 
     String path(String pool) {
-        return isBroken ? "/broken" : "/pools/" + pool + "/work?millis=" + millis + "&luck=" + luck;
+        return isBroken ? "/broken" : "/work?pool=" + pool + "&millis=" + millis + "&luck=" + luck;
     }
 }

@@ -5,6 +5,7 @@ import io.gossipdiscovery.bench.report.Durations;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
 
 /** The ended calls of one contestant. */
@@ -12,6 +13,10 @@ record Calls(List<Call> all) {
     /** A healed instance has its share again if it answers at least 31 % for this long. */
     private static final Duration WINDOW = Duration.ofSeconds(10);
 
+    /** If one call of 100 starts later than this, the trial has no result. */
+    private static final double MAX_LATE_MILLIS = 100;
+
+    // The share of each of three healthy instances.
     static final double MIN_PERCENT = 31;
     static final double MAX_PERCENT = 35;
 
@@ -19,11 +24,12 @@ record Calls(List<Call> all) {
      * An ended call.
      *
      * @param dueNanos planned start, after the start of the trial
+     * @param lateNanos time from the planned start to the real one
      * @param nanos time from the planned start to the end
      * @param status HTTP status, or 0 if there was no answer
      * @param provider number of the provider that has answered, or -1. Number 0 is the sick one
      */
-    record Call(long dueNanos, long nanos, int status, int provider) {
+    record Call(long dueNanos, long lateNanos, long nanos, int status, int provider) {
         boolean isOk() {
             return status == 200;
         }
@@ -43,8 +49,17 @@ record Calls(List<Call> all) {
 
     /** Failed calls count too, with the time until they have failed. */
     double p99Millis() {
+        return p99Millis(Call::nanos);
+    }
+
+    /** Returns whether the machine was so busy that the figures mean nothing. */
+    boolean areLate() {
+        return p99Millis(Call::lateNanos) > MAX_LATE_MILLIS;
+    }
+
+    private double p99Millis(ToLongFunction<Call> nanos) {
         Durations durations = new Durations();
-        all.forEach(call -> durations.add(call.nanos()));
+        all.forEach(call -> durations.add(nanos.applyAsLong(call)));
         return 1000 * durations.seconds(99);
     }
 

@@ -61,6 +61,7 @@ public final class SickInstance implements Benchmark {
         new Chart(results).write(directory());
         return List.of(
                 Row.of("a sick instance: missed goals", "%d", Tables.missed(tables)),
+                Row.of("a sick instance: trials that are not valid", "%d", Tables.invalid(tables)),
                 Row.of("a sick instance: tables and charts", "%s", directory()));
     }
 

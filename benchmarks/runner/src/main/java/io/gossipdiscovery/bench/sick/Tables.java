@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 /** Writes the results as Markdown, and says which goals are missed. */
 final class Tables {
     private static final String MISSED = ", **missed**";
+    private static final String TOO_BUSY = "**not valid: the machine was too busy**";
 
     /** A healed instance must have its share again after this time. */
     private static final long MAX_HEALING_SECONDS = 60;
@@ -41,6 +42,10 @@ final class Tables {
         return tables.lines().filter(line -> line.contains(MISSED)).count();
     }
 
+    static long invalid(String tables) {
+        return tables.lines().filter(line -> line.contains(TOO_BUSY)).count();
+    }
+
     static String row(Result result) {
         Fault.Goal goal = result.fault().goal;
         Calls ours = result.duringFault(Contestant.ADAPTIVE);
@@ -50,12 +55,13 @@ final class Tables {
                         ? ours.p99Millis() / turns.p99Millis()
                         : ours.failedPercent() / turns.failedPercent();
         double limit = goal.limit(result.traffic());
+        String verdict = Double.isNaN(limit) ? "" : must(round(limit, 3), ratio <= limit);
         return row(
                 result.fault().title,
                 contestant -> cell(result.duringFault(contestant)),
                 (goal.isP99() ? "p99: " + round(ratio, 3) : "failed: " + round(ratio, 2))
                         + " | "
-                        + (Double.isNaN(limit) ? "" : must(round(limit, 3), ratio <= limit)));
+                        + (ours.areLate() ? TOO_BUSY : verdict));
     }
 
     private static String cell(Calls calls) {

@@ -158,7 +158,7 @@ record Trial(String service, Traffic traffic, Fault fault) {
     private Result read(List<Planned> plan, List<String> answers, List<String> ports, Path directory)
             throws IOException {
         Map<Contestant, List<Call>> lists = new EnumMap<>(Contestant.class);
-        List<String> csv = new ArrayList<>(List.of("contestant,caller,due,nanos,status,provider"));
+        List<String> csv = new ArrayList<>(List.of("contestant,caller,due,late,nanos,status,provider"));
         for (int i = 0; i < plan.size(); i++) {
             Planned planned = plan.get(i);
             String[] words = answers.get(i).split(" ");
@@ -166,8 +166,9 @@ record Trial(String service, Traffic traffic, Fault fault) {
                     new Call(
                             planned.arrival().dueNanos(),
                             Long.parseLong(words[0]),
-                            Integer.parseInt(words[1]),
-                            ports.indexOf(words[2]));
+                            Long.parseLong(words[1]),
+                            Integer.parseInt(words[2]),
+                            ports.indexOf(words[3]));
             lists.computeIfAbsent(planned.contestant(), key -> new ArrayList<>()).add(call);
             csv.add(
                     String.join(
@@ -177,6 +178,7 @@ record Trial(String service, Traffic traffic, Fault fault) {
                             Long.toString(call.dueNanos()),
                             words[0],
                             words[1],
+                            words[2],
                             Integer.toString(call.provider())));
         }
         Files.write(directory.resolve(service + ".csv"), csv);

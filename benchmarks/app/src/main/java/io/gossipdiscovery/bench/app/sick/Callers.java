@@ -3,12 +3,8 @@ package io.gossipdiscovery.bench.app.sick;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ApplicationArguments;
 import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.boot.restclient.autoconfigure.RestClientBuilderConfigurer;
-import org.springframework.cloud.client.loadbalancer.LoadBalanced;
-import org.springframework.context.annotation.Bean;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.PutMapping;
@@ -29,6 +25,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
 
 /**
  * Runs many callers in one JVM, and makes the calls that the runner has planned. Each caller is a
@@ -37,6 +34,8 @@ import java.util.concurrent.locks.LockSupport;
 @RestController
 @ConditionalOnProperty(name = "bench.role", havingValue = "callers")
 class Callers {
+    private static final Pattern PORT = Pattern.compile("\\d+");
+
     private final Map<String, RestClient> clients = new ConcurrentHashMap<>();
 
     /** Has no limit, so that a call never waits for an earlier one. */
@@ -47,16 +46,6 @@ class Callers {
     Callers(RestClient.Builder builder, ApplicationArguments arguments) {
         this.arguments = arguments.getSourceArgs();
         clients.put("plain", builder.build());
-    }
-
-    /** One caller. It is no component, so the application around it does not find it. */
-    @EnableAutoConfiguration
-    static class CallerApplication {
-        @Bean
-        @LoadBalanced
-        RestClient.Builder loadBalanced(RestClientBuilderConfigurer configurer) {
-            return configurer.configure(RestClient.builder());
-        }
     }
 
     /** Starts a caller, with the load balancers for its services. */
@@ -80,8 +69,8 @@ class Callers {
      *
      * @param start time on the monotonic clock, which all processes of a machine share
      * @param plan a line for each call: nanoseconds after the start, caller, URL
-     * @return a line for each call: nanoseconds from its planned start to its end, status, port of
-     *     the provider. Status and port are 0 if there is none
+     * @return a line for each call: nanoseconds from its planned start to its real start and to
+     *     its end, status, port of the provider. Status and port are 0 if there is none
      */
     @PostMapping("/calls")
     String play(@RequestParam long start, @RequestBody String plan)
@@ -105,6 +94,7 @@ class Callers {
     }
 
     private static String call(RestClient client, URI url, long due) {
+        long late = System.nanoTime() - due;
         String answer;
         try {
             answer =
@@ -118,11 +108,11 @@ class Callers {
         } catch (ResourceAccessException e) {
             answer = "0 0";
         }
-        return (System.nanoTime() - due) + " " + answer;
+        return late + " " + (System.nanoTime() - due) + " " + answer;
     }
 
     /** An error page of a proxy has no port. */
     private static String port(@Nullable String body) {
-        return body != null && body.matches("\\d+") ? body : "0";
+        return body != null && PORT.matcher(body).matches() ? body : "0";
     }
 }

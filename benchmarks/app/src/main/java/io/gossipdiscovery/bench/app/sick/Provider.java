@@ -3,12 +3,16 @@ package io.gossipdiscovery.bench.app.sick;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
 
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.web.servlet.ServletRegistrationBean;
+import org.springframework.context.annotation.Bean;
 import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
 import org.springframework.http.HttpStatus;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -17,6 +21,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ResponseStatusException;
 
+import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -56,30 +61,37 @@ class Provider {
         pools.remove(pool);
     }
 
-    @GetMapping("/pools/{pool}/work")
-    ResponseEntity<String> work(
-            @PathVariable String pool,
-            @RequestParam long millis,
-            @RequestParam double luck,
-            HttpServletRequest request)
-            throws InterruptedException, ExecutionException {
-        return answer(workers(pool).call(millis, luck), request);
+    /** A servlet needs less CPU than a controller, and all JVMs share one machine. */
+    @Bean
+    ServletRegistrationBean<HttpServlet> calls() {
+        HttpServlet servlet =
+                new HttpServlet() {
+                    @Override
+                    protected void doGet(HttpServletRequest request, HttpServletResponse response)
+                            throws IOException, ServletException {
+                        boolean isOk = request.getServletPath().equals("/work") && work(request);
+                        response.setStatus(isOk ? 200 : 500);
+                        response.getOutputStream().print(request.getLocalPort());
+                    }
+                };
+        return new ServletRegistrationBean<>(servlet, "/work", "/broken");
     }
 
-    @GetMapping("/broken")
-    ResponseEntity<String> broken(HttpServletRequest request) {
-        return answer(false, request);
+    private boolean work(HttpServletRequest request) throws ServletException {
+        try {
+            return workers(request.getParameter("pool"))
+                    .call(
+                            Long.parseLong(request.getParameter("millis")),
+                            Double.parseDouble(request.getParameter("luck")));
+        } catch (InterruptedException | ExecutionException e) {
+            throw new ServletException(e);
+        }
     }
 
     /** Like most health checks, it passes whenever the instance answers at all. */
     @GetMapping("/pools/{pool}/health")
     void health(@PathVariable String pool) throws InterruptedException {
         workers(pool).awaitRunning();
-    }
-
-    private static ResponseEntity<String> answer(boolean isOk, HttpServletRequest request) {
-        return ResponseEntity.status(isOk ? HttpStatus.OK : HttpStatus.INTERNAL_SERVER_ERROR)
-                .body(Integer.toString(request.getLocalPort()));
     }
 
     private Workers workers(String pool) {

@@ -1,0 +1,17 @@
+package io.gossipdiscovery.bench.app.sick;
+
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.restclient.autoconfigure.RestClientBuilderConfigurer;
+import org.springframework.cloud.client.loadbalancer.LoadBalanced;
+import org.springframework.context.annotation.Bean;
+import org.springframework.web.client.RestClient;
+
+/** One of the {@link Callers}. It is no component, so the application around it does not find it. */
+@EnableAutoConfiguration
+class CallerApplication {
+    @Bean
+    @LoadBalanced
+    RestClient.Builder loadBalanced(RestClientBuilderConfigurer configurer) {
+        return configurer.configure(RestClient.builder());
+    }
+}
