@@ -75,7 +75,8 @@ record Page(Path repository) {
     }
 
     private String describeRun() throws IOException {
-        return "All tables come from one run of commit `%s` on %s, with %d cores and JDK %s."
+        return ("Tables that name no other run come from one run of commit `%s` on %s,"
+                        + " with %d cores and JDK %s.")
                 .formatted(
                         commit(),
                         LocalDate.now(),

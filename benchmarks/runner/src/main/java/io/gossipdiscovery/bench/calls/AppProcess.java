@@ -18,7 +18,8 @@ public record AppProcess(ChildProcess process, AppReport report) implements Auto
     }
 
     /** Starts the application that {@code jvmArguments} select. The name marks its output. */
-    public static AppProcess start(String name, List<String> jvmArguments, List<String> properties) {
+    public static AppProcess start(
+            String name, List<String> jvmArguments, List<String> properties) {
         List<String> command = new ArrayList<>(List.of(ChildProcess.java(), "-Xmx256m"));
         command.addAll(jvmArguments);
         command.addAll(List.of("--server.port=0", "--logging.level.root=error"));

@@ -58,6 +58,7 @@ final class Applications implements AutoCloseable {
         properties.add("gossip.discovery.cluster=" + cluster);
         properties.add("gossip.discovery.bind.port=" + gossipPort);
         properties.add("gossip.discovery.seeds=127.0.0.1:" + seedPort);
+        properties.add("gossip.discovery.preset=lan");
         properties.add("management.observations.enable.all=false");
         return AppProcess.start(
                 name,

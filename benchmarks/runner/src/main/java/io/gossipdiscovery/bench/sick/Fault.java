@@ -69,7 +69,8 @@ enum Fault {
         List<String> known = Arrays.stream(values()).map(Fault::id).toList();
         List<String> wanted = List.of(ids.split(","));
         if (!known.containsAll(wanted)) {
-            throw new IllegalArgumentException("-Dbench.faults=" + ids + ": the names are " + known);
+            throw new IllegalArgumentException(
+                    "-Dbench.faults=" + ids + ": the names are " + known);
         }
         return Arrays.stream(values()).filter(fault -> wanted.contains(fault.id())).toList();
     }
@@ -83,7 +84,9 @@ enum Fault {
         return this == LOADED || this == LOADED_ERRORS || this == LOADED_FLAKY ? 0.85 : 0.3;
     }
 
-    /** Returns whether the calls go on after the fault, to see when the instance gets them again. */
+    /**
+     * Returns whether the calls go on after the fault, to see when the instance gets them again.
+     */
     boolean heals() {
         return this == ERRORS || this == HANG;
     }

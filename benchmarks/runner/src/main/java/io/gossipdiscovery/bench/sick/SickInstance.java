@@ -19,7 +19,8 @@ import java.util.concurrent.Future;
 
 /** Runs each fault with busy and with quiet callers, and writes the tables and the chart. */
 public final class SickInstance implements Benchmark {
-    private static final Trial REHEARSAL = new Trial("rehearsal", Traffic.BUSY, Fault.BROKEN_ENDPOINT);
+    private static final Trial REHEARSAL =
+            new Trial("rehearsal", Traffic.BUSY, Fault.BROKEN_ENDPOINT);
     private static final Duration REHEARSAL_TIME = Duration.ofSeconds(15);
 
     /** So many quiet trials run beside one busy trial. */
@@ -94,7 +95,8 @@ public final class SickInstance implements Benchmark {
             List<Future<Result>> running = new ArrayList<>();
             for (Trial trial : trials) {
                 ExecutorService threads = trial.traffic() == Traffic.BUSY ? busy : quiet;
-                running.add(threads.submit(() -> ended(trial.run(applications, seed, directory()))));
+                running.add(
+                        threads.submit(() -> ended(trial.run(applications, seed, directory()))));
             }
             List<Result> results = new ArrayList<>();
             for (Future<Result> result : running) {

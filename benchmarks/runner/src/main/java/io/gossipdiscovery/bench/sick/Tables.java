@@ -28,12 +28,16 @@ final class Tables {
         for (Traffic traffic : Traffic.values()) {
             lines.add(row(traffic.title(), it -> it.title, "ours / round robin | must be at most"));
             lines.add("|---|---|---|---|---|---|");
-            results.stream().filter(it -> it.traffic() == traffic).forEach(it -> lines.add(row(it)));
+            results.stream()
+                    .filter(it -> it.traffic() == traffic)
+                    .forEach(it -> lines.add(row(it)));
             lines.add("");
         }
         lines.add(row("shares", it -> it.title, "must be"));
         lines.add("|---|---|---|---|---|");
-        results.stream().filter(it -> it.fault() == Fault.NONE).forEach(it -> lines.add(shares(it)));
+        results.stream()
+                .filter(it -> it.fault() == Fault.NONE)
+                .forEach(it -> lines.add(shares(it)));
         results.stream().filter(it -> it.fault().heals()).forEach(it -> lines.add(healing(it)));
         return String.join("\n", lines);
     }
@@ -66,7 +70,10 @@ final class Tables {
 
     private static String cell(Calls calls) {
         return String.format(
-                Locale.ROOT, "%s %% / %,.0f ms", round(calls.failedPercent(), 2), calls.p99Millis());
+                Locale.ROOT,
+                "%s %% / %,.0f ms",
+                round(calls.failedPercent(), 2),
+                calls.p99Millis());
     }
 
     private static String shares(Result result) {

@@ -39,7 +39,9 @@ enum Traffic {
         return id() + "-" + contestant.id() + "-" + number;
     }
 
-    /** Returns the average work of a call with which the workers are busy for a part of the time. */
+    /**
+     * Returns the average work of a call with which the workers are busy for a part of the time.
+     */
     double workMillis(double load) {
         return 1000 * load * Applications.PROVIDERS * workers / (callers * callsPerSecond);
     }

@@ -155,10 +155,12 @@ record Trial(String service, Traffic traffic, Fault fault) {
         return service + "-" + contestant.id();
     }
 
-    private Result read(List<Planned> plan, List<String> answers, List<String> ports, Path directory)
+    private Result read(
+            List<Planned> plan, List<String> answers, List<String> ports, Path directory)
             throws IOException {
         Map<Contestant, List<Call>> lists = new EnumMap<>(Contestant.class);
-        List<String> csv = new ArrayList<>(List.of("contestant,caller,due,late,nanos,status,provider"));
+        List<String> csv =
+                new ArrayList<>(List.of("contestant,caller,due,late,nanos,status,provider"));
         for (int i = 0; i < plan.size(); i++) {
             Planned planned = plan.get(i);
             String[] words = answers.get(i).split(" ");

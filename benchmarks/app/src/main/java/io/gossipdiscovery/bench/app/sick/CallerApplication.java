@@ -6,7 +6,9 @@ import org.springframework.cloud.client.loadbalancer.LoadBalanced;
 import org.springframework.context.annotation.Bean;
 import org.springframework.web.client.RestClient;
 
-/** One of the {@link Callers}. It is no component, so the application around it does not find it. */
+/**
+ * One of the {@link Callers}. It is no component, so the application around it does not find it.
+ */
 @EnableAutoConfiguration
 class CallerApplication {
     @Bean

@@ -21,9 +21,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 
@@ -34,18 +35,28 @@ import java.util.regex.Pattern;
 @RestController
 @ConditionalOnProperty(name = "bench.role", havingValue = "callers")
 class Callers {
+    /** Starting a thread would delay all later calls, so this many start at the beginning. */
+    private static final int READY_THREADS = 1_500;
+
     private static final Pattern PORT = Pattern.compile("\\d+");
 
     private final Map<String, RestClient> clients = new ConcurrentHashMap<>();
 
     /** Has no limit, so that a call never waits for an earlier one. */
-    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final ThreadPoolExecutor threads =
+            new ThreadPoolExecutor(
+                    READY_THREADS,
+                    Integer.MAX_VALUE,
+                    1,
+                    TimeUnit.MINUTES,
+                    new SynchronousQueue<>());
 
     private final String[] arguments;
 
     Callers(RestClient.Builder builder, ApplicationArguments arguments) {
         this.arguments = arguments.getSourceArgs();
         clients.put("plain", builder.build());
+        threads.prestartAllCoreThreads();
     }
 
     /** Starts a caller, with the load balancers for its services. */
@@ -69,8 +80,8 @@ class Callers {
      *
      * @param start time on the monotonic clock, which all processes of a machine share
      * @param plan a line for each call: nanoseconds after the start, caller, URL
-     * @return a line for each call: nanoseconds from its planned start to its real start and to
-     *     its end, status, port of the provider. Status and port are 0 if there is none
+     * @return a line for each call: nanoseconds from its planned start to its real start and to its
+     *     end, status, port of the provider. Status and port are 0 if there is none
      */
     @PostMapping("/calls")
     String play(@RequestParam long start, @RequestBody String plan)

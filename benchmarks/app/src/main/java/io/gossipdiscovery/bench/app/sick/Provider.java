@@ -10,8 +10,8 @@ import jakarta.servlet.http.HttpServletResponse;
 
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.web.servlet.ServletRegistrationBean;
-import org.springframework.context.annotation.Bean;
 import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
+import org.springframework.context.annotation.Bean;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -39,7 +39,8 @@ class Provider {
 
     /** Offers a service. With another host, callers see a new instance in place of the old one. */
     @PutMapping("/services/{service}")
-    void offer(@PathVariable String service, @RequestParam String host, HttpServletRequest request) {
+    void offer(
+            @PathVariable String service, @RequestParam String host, HttpServletRequest request) {
         int port = request.getLocalPort();
         registry.register(
                 new GossipRegistration(Instance.of(service, service + "-" + port, host, port)));

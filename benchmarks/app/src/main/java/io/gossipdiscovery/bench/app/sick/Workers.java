@@ -6,7 +6,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** A limited pool of workers with a queue. Their work is waiting, as for a database. Thread-safe. */
+/**
+ * A limited pool of workers with a queue. Their work is waiting, as for a database. Thread-safe.
+ */
 final class Workers {
     /**
      * After this time no caller waits any more, so the thread of the web server stops waiting too.
