@@ -100,7 +100,10 @@ public final class Balancer {
         }
     }
 
-    /** A call that has started. If it never ends, it counts as running for 10 s. */
+    /**
+     * A call that has started. If it never ends, it counts as running for 10 s. Only this library
+     * implements this interface.
+     */
     public interface Call {
         /** Records the end of the call. Only the first end counts. May run on any thread. */
         void end(Outcome outcome, long nowNanos);

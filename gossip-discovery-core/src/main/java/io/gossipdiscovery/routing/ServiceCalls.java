@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -131,11 +132,11 @@ final class ServiceCalls {
 
     /** Returns whether the service has had a call in the last minutes. */
     boolean isCalled(long nowNanos) {
-        return recent.get().hasOneWithin(REMEMBERED_NANOS, nowNanos);
+        return Objects.requireNonNull(recent.get()).hasOneWithin(REMEMBERED_NANOS, nowNanos);
     }
 
     /** Returns the number of recent calls to all instances. */
     double recentCalls(long nowNanos) {
-        return recent.get().at(nowNanos);
+        return Objects.requireNonNull(recent.get()).at(nowNanos);
     }
 }

@@ -37,6 +37,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * A team's own rules for load balancing. The control is plain Spring Cloud with a fixed list. Each
@@ -57,7 +58,8 @@ class OwnRulesTest {
                     "zoned",
                     "zoned-and-healthy",
                     "zoned-and-failing",
-                    "rolled-out");
+                    "rolled-out",
+                    "searched");
     private static final List<Map<String, String>> METADATA =
             List.of(
                     Map.of("weight", "3", "hint", "red", "zone", "a"),
@@ -132,28 +134,53 @@ class OwnRulesTest {
         assertThat(with.get(0)).isBetween(1, without.get(0) / 2);
     }
 
-    /** Only the third instance has the path, and its running calls make it look worst. */
     @Test
     void retriesOfTheApplicationReachEachInstance() {
-        List<Backend> three = backends.get("rolled-out");
+        beginRollout("rolled-out");
+
+        for (ConfigurableApplicationContext caller : List.of(plain, ours, plain, ours)) {
+            assertThat(
+                            IntStream.range(0, 3)
+                                    .anyMatch(
+                                            i ->
+                                                    status(
+                                                                    caller,
+                                                                    "http://rolled-out/new?time="
+                                                                            + i)
+                                                            == 200))
+                    .isTrue();
+        }
+    }
+
+    @Test
+    void otherRequestsToThePathDoNotTakeThePlaceOfARetry() {
+        beginRollout("searched");
+        List<Integer> statuses = new ArrayList<>();
+
+        for (int attempt = 0; attempt < 3; attempt++) {
+            statuses.add(status(ours, "http://searched/search?q=retried"));
+            // Other requests, until one succeeds. Nothing is then remembered for the path.
+            String others = "http://searched/search?q=" + attempt + "-";
+            assertThat(IntStream.range(0, 3).anyMatch(i -> status(ours, others + i) == 200))
+                    .isTrue();
+        }
+
+        assertThat(statuses).contains(200);
+    }
+
+    /** Only the third instance has the new path, and its running calls make it look worst. */
+    private void beginRollout(String service) {
+        List<Backend> three = backends.get(service);
         three.subList(0, 2).forEach(it -> it.answerWith("404 Not Found"));
-        Target busy = new Target("rolled-out", "127.0.0.1", three.get(2).port());
+        Target busy = new Target(service, "127.0.0.1", three.get(2).port());
         for (int i = 0; i < CALLS; i++) {
             ours.getBean(ApplicationRouting.class).balancer().start(busy, System.nanoTime());
         }
+    }
 
-        for (ConfigurableApplicationContext caller : List.of(plain, ours, plain, ours)) {
-            RestClient client = caller.getBean(RestClient.Builder.class).build();
-            List<Integer> statuses = new ArrayList<>();
-            for (int attempt = 0; attempt < 3 && !statuses.contains(200); attempt++) {
-                statuses.add(
-                        client.get()
-                                .uri("http://rolled-out/new?attempt=" + attempt)
-                                .exchange((sent, answer) -> answer.getStatusCode().value()));
-            }
-
-            assertThat(statuses).contains(200);
-        }
+    private static int status(ConfigurableApplicationContext caller, String url) {
+        RestClient client = caller.getBean(RestClient.Builder.class).build();
+        return client.get().uri(url).exchange((sent, answer) -> answer.getStatusCode().value());
     }
 
     @Test

@@ -123,7 +123,7 @@ class ApiChecksTest {
         String api = "(gossip-discovery-|extensions/)[^/]+/src/main/java/(?!.*/internal/).*\\.java";
         try (Stream<Path> files = Files.walk(workspace.sources)) {
             assertThat(files.filter(it -> workspace.sources.relativize(it).toString().matches(api)))
-                    .map(file -> Files.readString(file).replaceAll("\\s*\n \\* ", " "))
+                    .map(file -> Files.readString(file).replaceAll("\\s*\n +\\* ", " "))
                     .filteredOn(code -> code.contains("public interface "))
                     .isNotEmpty()
                     .allSatisfy(

@@ -46,11 +46,12 @@ final class FailedRequests {
     }
 
     void ended(Request<?> request, Target target, boolean isSuccess, long nowNanos) {
-        RequestData data = dataOf(request);
-        if (data == null) {
-            return;
+        for (int hash : hashes(request)) {
+            ended(hash, target, isSuccess, nowNanos);
         }
-        int hash = hash(data);
+    }
+
+    private void ended(int hash, Target target, boolean isSuccess, long nowNanos) {
         int place = Math.floorMod(hash, PLACES);
         Failure before = failures.get(place);
         boolean isRepeated = before != null && before.isOf(hash, nowNanos);
@@ -73,11 +74,16 @@ final class FailedRequests {
      * failure.
      */
     List<Target> take(@Nullable Request<?> request, long nowNanos) {
-        RequestData data = dataOf(request);
-        if (data == null) {
-            return List.of();
+        for (int hash : hashes(request)) {
+            List<Target> targets = take(hash, nowNanos);
+            if (!targets.isEmpty()) {
+                return targets;
+            }
         }
-        int hash = hash(data);
+        return List.of();
+    }
+
+    private List<Target> take(int hash, long nowNanos) {
         int place = Math.floorMod(hash, PLACES);
         Failure last = failures.get(place);
         if (last == null || last.isTaken || !last.isOf(hash, nowNanos)) {
@@ -93,10 +99,17 @@ final class FailedRequests {
                 : null;
     }
 
-    private static int hash(RequestData data) {
-        URI url = data.getUrl();
-        return url == null
-                ? 0
-                : Objects.hash(data.getHttpMethod(), url.getHost(), url.getRawPath());
+    /**
+     * With the query first, so that other requests to the path cannot take the place of a retry.
+     */
+    private static int[] hashes(@Nullable Request<?> request) {
+        RequestData data = dataOf(request);
+        URI url = data == null ? null : data.getUrl();
+        if (data == null || url == null) {
+            return new int[0];
+        }
+        int path = Objects.hash(data.getHttpMethod(), url.getHost(), url.getRawPath());
+        String query = url.getRawQuery();
+        return query == null ? new int[] {path} : new int[] {Objects.hash(path, query), path};
     }
 }
