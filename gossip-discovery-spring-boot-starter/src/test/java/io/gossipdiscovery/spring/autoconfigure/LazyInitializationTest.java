@@ -24,6 +24,7 @@ class LazyInitializationTest {
             Set.of(
                     "callableInstances", // by the load balancer
                     "callOutcomes", // by each load-balanced call
+                    "gossipRunningCalls", // by each load-balanced call
                     "gossipDiscoveryClient",
                     "gossipHealthIndicator",
                     "gossipEndpoint",
