@@ -83,7 +83,7 @@ class BalancerSimulationTest {
 
     /**
      * Clearly means: a quarter more failed calls, and half a point more. The guide names the one
-     * exception: quiet callers that overload the good instances fail up to a third more calls.
+     * exception: quiet callers that overload ten instances fail up to a third more calls.
      */
     @Tag("slow")
     @ParameterizedTest(name = "{0}, {1}, {2} instances")
@@ -103,7 +103,9 @@ class BalancerSimulationTest {
 
         double limit = roundRobin.failedShare();
         double factor =
-                fault == Fault.OVERFULL_AND_ERRORS && traffic == Traffic.QUIET ? 4 / 3.0 : 1.25;
+                fault == Fault.OVERFULL_AND_ERRORS && traffic == Traffic.QUIET && instances == 10
+                        ? 4 / 3.0
+                        : 1.25;
         assertThat(ours.failedShare()).isLessThanOrEqualTo(Math.max(factor * limit, limit + 0.005));
     }
 

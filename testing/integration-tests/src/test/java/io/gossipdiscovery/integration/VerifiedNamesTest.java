@@ -49,7 +49,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Who gets the calls for orders if the caller checks the name in the certificate. */
+/** Tests that a call for orders reaches only a server whose certificate names orders. */
 @TestInstance(Lifecycle.PER_CLASS)
 class VerifiedNamesTest {
     private static final String HOST = "127.0.0.1";

@@ -2,7 +2,7 @@ package io.gossipdiscovery.bench.sick;
 
 import java.util.Locale;
 
-/** Who chooses the instance. */
+/** A way to choose the instance for a call. */
 enum Contestant {
     ROUND_ROBIN("round robin"),
     HAPROXY("HAProxy"),

@@ -23,7 +23,7 @@ public final class SickInstance implements Benchmark {
             new Trial("rehearsal", Traffic.BUSY, Fault.BROKEN_ENDPOINT);
     private static final Duration REHEARSAL_TIME = Duration.ofSeconds(15);
 
-    /** So many quiet trials run beside one busy trial. */
+    /** Number of quiet trials that run beside one busy trial. */
     private static final int QUIET_TRIALS = 2;
 
     /** Has one value for the end of each trial. */
