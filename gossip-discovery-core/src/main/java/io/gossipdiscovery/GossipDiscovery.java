@@ -1,6 +1,7 @@
 package io.gossipdiscovery;
 
 import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.HeldInstances;
 import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.config.StartFailedException;
@@ -120,6 +121,9 @@ public interface GossipDiscovery extends AutoCloseable {
      * Returns the service instances registered on this node, in the order of their registration.
      */
     List<Instance> registered();
+
+    /** Returns the API to announce instances for other processes, which are no nodes themselves. */
+    HeldInstances held();
 
     /**
      * Returns a future that completes when this node knows another live node. The future fails if

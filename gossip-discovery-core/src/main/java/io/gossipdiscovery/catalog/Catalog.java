@@ -21,8 +21,9 @@ public interface Catalog {
     List<String> services();
 
     /**
-     * Returns the instances of a service that run on live nodes, whatever their status. The order
-     * is the same on all nodes. Later catalogs return the same list object until it changes.
+     * Returns the instances of a service that run on live nodes, and then the {@linkplain
+     * HeldInstances held} ones, whatever their status. The order is the same on all nodes. Later
+     * catalogs return the same list object until it changes.
      *
      * @param service the name, in any case. If it is unknown, the list is empty
      */

@@ -1,22 +1,55 @@
 package io.gossipdiscovery.catalog;
 
+import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 
+import java.util.Optional;
+
 /**
  * An instance in the catalog, and the state of its node. Immutable.
  *
- * @param node the node that runs the instance
+ * @param node the node that runs or holds the instance
  * @param status SUSPECT if that node is {@linkplain Member#isUnresponsive unresponsive}, DEAD if it
- *     is {@linkplain Catalog#lost lost}, otherwise ALIVE
+ *     is {@linkplain Catalog#lost lost}, otherwise ALIVE. A held instance has the status and {@code
+ *     isFlapping} of its node only if it runs {@linkplain Holding#BESIDE beside} it
  * @param isFlapping whether that node has failed and come back several times
  * @param instance what that node has announced
+ * @param hold empty if the instance is the node's own
  */
 public record CatalogEntry(
-        NodeId node, MemberStatus status, boolean isFlapping, Instance instance) {
+        NodeId node,
+        MemberStatus status,
+        boolean isFlapping,
+        Instance instance,
+        Optional<Hold> hold) {
+
+    /**
+     * How a node {@linkplain HeldInstances holds} an instance for another process.
+     *
+     * @param holding where the process runs
+     * @param claim grows with each change of the instance, but not if another node takes it over
+     * @param isOrphan whether the node has died, left or restarted, and no other holds the instance
+     */
+    public record Hold(Holding holding, long claim, boolean isOrphan) {}
+
+    /** Creates the entry of a node's own instance. */
+    public CatalogEntry(NodeId node, MemberStatus status, boolean isFlapping, Instance instance) {
+        this(node, status, isFlapping, instance, Optional.empty());
+    }
+
+    /** Returns whether the node holds the instance for another process. */
+    public boolean isHeld() {
+        return hold.isPresent();
+    }
+
+    /** Returns whether the instance is held, and its node has died, left or restarted. */
+    public boolean isOrphan() {
+        return hold.isPresent() && hold.get().isOrphan();
+    }
 
     /** Returns whether the instance's status is {@code UP}. */
     public boolean isUp() {

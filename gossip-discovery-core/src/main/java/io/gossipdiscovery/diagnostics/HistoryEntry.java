@@ -104,7 +104,8 @@ public record HistoryEntry(
     /** Returns the member with only its first instance and no labels, to save memory. */
     private static Member withFirstInstance(Member member) {
         NodeMetadata all = member.metadata().orElse(null);
-        if (all == null || all.labels().isEmpty() && all.instances().size() <= 1) {
+        if (all == null
+                || all.labels().isEmpty() && all.instances().size() <= 1 && all.held().isEmpty()) {
             return member;
         }
         return member.withMetadata(

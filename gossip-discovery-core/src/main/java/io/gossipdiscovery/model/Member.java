@@ -51,9 +51,14 @@ public record Member(
                 id, status, incarnation, Optional.of(metadata), isFlapping, isUnresponsive, isLost);
     }
 
-    /** Returns the member's instances, or an empty list until its metadata has arrived. */
+    /** Returns the member's own instances, or an empty list until its metadata has arrived. */
     public List<Instance> instances() {
         return metadata.isPresent() ? metadata.get().instances() : List.of();
+    }
+
+    /** Returns the instances that the member holds for other processes, and its withdrawals. */
+    public List<HeldInstance> held() {
+        return metadata.isPresent() ? metadata.get().held() : List.of();
     }
 
     /** Returns whether this member is live and has metadata, so the catalog lists its services. */

@@ -13,10 +13,14 @@ import java.util.TreeMap;
  *
  * @param version grows with each change
  * @param labels facts about the node, such as {@link #REGION}
- * @param instances the instances, in the order of their registration
+ * @param instances its own instances, in the order of their registration
+ * @param held the instances that the node holds for other processes, in {@link HeldInstance#ORDER}
  */
 public record NodeMetadata(
-        long version, SortedMap<String, String> labels, List<Instance> instances) {
+        long version,
+        SortedMap<String, String> labels,
+        List<Instance> instances,
+        List<HeldInstance> held) {
     /** Label for the region or data centre. */
     public static final String REGION = "region";
 
@@ -37,6 +41,12 @@ public record NodeMetadata(
         labels = Limits.checkMetadata("labels", labels);
         Limits.check("a node", instances.size(), "instances", Limits.INSTANCES);
         instances = List.copyOf(instances);
+        held = List.copyOf(held);
+    }
+
+    /** Creates the metadata of a node that holds no instances for others. */
+    public NodeMetadata(long version, SortedMap<String, String> labels, List<Instance> instances) {
+        this(version, labels, instances, List.of());
     }
 
     /** Creates a node's initial metadata, with the given labels and no instances. */
@@ -46,6 +56,6 @@ public record NodeMetadata(
 
     /** Returns a copy with the given instances and an incremented version. */
     public NodeMetadata next(List<Instance> instances) {
-        return new NodeMetadata(version + 1, labels, instances);
+        return new NodeMetadata(version + 1, labels, instances, held);
     }
 }

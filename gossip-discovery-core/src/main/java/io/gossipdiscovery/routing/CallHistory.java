@@ -2,7 +2,6 @@ package io.gossipdiscovery.routing;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.Subscription;
 
 import org.jspecify.annotations.Nullable;
@@ -147,7 +146,7 @@ public final class CallHistory {
     public Duration failed(CatalogEntry entry, ConnectionFailure failure, long nowNanos) {
         Calls calls = calls(Target.of(entry.instance()), nowNanos);
         synchronized (calls) {
-            State before = calls.state.of(entry.node());
+            State before = calls.state.of(entry);
             boolean isRecent = calls.total > 0 && nowNanos - calls.failedNanos < REMEMBERED_NANOS;
             if (!isRecent && !before.isEjected(nowNanos)) {
                 before = before.recovered();
@@ -158,25 +157,25 @@ public final class CallHistory {
             calls.failedNanos = nowNanos;
             calls.checkedNanos = nowNanos;
             calls.failure = failure;
-            Streak streak = nextStreak(before, entry.node(), failure, nowNanos);
+            Streak streak = nextStreak(before, ProcessId.of(entry), failure, nowNanos);
             update(calls, state -> new State(streak, state.avoiders));
             return before.isEjected(nowNanos) ? Duration.ZERO : Duration.ofNanos(streak.nanos);
         }
     }
 
-    private Streak nextStreak(State state, NodeId node, ConnectionFailure failure, long nowNanos) {
+    private Streak nextStreak(State state, ProcessId id, ConnectionFailure failure, long nowNanos) {
         Streak last = state.streak;
         if (firstNanos == 0) {
-            return new Streak(node, failure, 0, 0, 0, false);
+            return new Streak(id, failure, 0, 0, 0, false);
         }
         if (last == null) {
-            return new Streak(node, failure, 1, nowNanos, firstNanos, false);
+            return new Streak(id, failure, 1, nowNanos, firstNanos, false);
         }
         if (state.isEjected(nowNanos)) {
-            return new Streak(node, failure, last.ejections, last.sinceNanos, last.nanos, false);
+            return new Streak(id, failure, last.ejections, last.sinceNanos, last.nanos, false);
         }
         long nanos = Math.min(2 * last.nanos, Math.max(firstNanos, MAX_EJECTION_NANOS));
-        return new Streak(node, failure, last.ejections + 1, nowNanos, nanos, false);
+        return new Streak(id, failure, last.ejections + 1, nowNanos, nanos, false);
     }
 
     /**
@@ -236,7 +235,7 @@ public final class CallHistory {
             return Optional.empty();
         }
         synchronized (calls) {
-            State state = calls.state.of(entry.node());
+            State state = calls.state.of(entry);
             if (nowNanos - calls.failedNanos >= REMEMBERED_NANOS && !state.isEjected(nowNanos)) {
                 return Optional.empty();
             }
@@ -276,9 +275,7 @@ public final class CallHistory {
     }
 
     State stateOf(CatalogEntry entry) {
-        return version.get() == 0
-                ? State.GOOD
-                : stateOf(Target.of(entry.instance())).of(entry.node());
+        return version.get() == 0 ? State.GOOD : stateOf(Target.of(entry.instance())).of(entry);
     }
 
     private State stateOf(Target target) {
@@ -337,7 +334,7 @@ public final class CallHistory {
 
     /** The failures of one process since its last successful call, and its latest ejection. */
     private record Streak(
-            NodeId node,
+            ProcessId id,
             ConnectionFailure failure,
             int ejections,
             long sinceNanos,
@@ -380,8 +377,8 @@ public final class CallHistory {
         }
 
         /** Leaves out the failures of another process that had the same address. */
-        private State of(NodeId node) {
-            return streak == null || streak.node.equals(node) ? this : recovered();
+        private State of(CatalogEntry entry) {
+            return streak == null || streak.id.equals(ProcessId.of(entry)) ? this : recovered();
         }
 
         private State recovered() {
@@ -393,7 +390,7 @@ public final class CallHistory {
             return s == null
                     ? this
                     : new State(
-                            new Streak(s.node, s.failure, s.ejections, s.sinceNanos, s.nanos, true),
+                            new Streak(s.id, s.failure, s.ejections, s.sinceNanos, s.nanos, true),
                             avoiders);
         }
     }

@@ -1,6 +1,5 @@
 package io.gossipdiscovery.routing;
 
-import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.routing.Averages.Reference;
 import io.gossipdiscovery.routing.Balancer.Outcome;
 import io.gossipdiscovery.routing.CallStatistics.State;
@@ -27,7 +26,7 @@ final class InstanceCalls {
     final ServiceCalls service;
 
     /** The process that has the address, or null if the instance is not from the catalog. */
-    volatile @Nullable NodeId node;
+    volatile @Nullable ProcessId process;
 
     /** When the warm-up began, or null if the instance has none. */
     volatile @Nullable Long newSinceNanos;

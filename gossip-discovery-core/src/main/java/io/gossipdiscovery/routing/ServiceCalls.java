@@ -61,7 +61,8 @@ final class ServiceCalls {
                 continue;
             }
             InstanceCalls calls = instances.get(target);
-            if (calls == null || calls.node != null && !calls.node.equals(entry.node())) {
+            if (calls == null
+                    || calls.process != null && !calls.process.equals(ProcessId.of(entry))) {
                 calls = create(nowNanos);
                 if (entries != null) {
                     // It came after the previous update. If that was long ago, it may be warm.
@@ -69,7 +70,7 @@ final class ServiceCalls {
                 }
                 instances.put(target, calls);
             }
-            calls.node = entry.node();
+            calls.process = ProcessId.of(entry);
             calls.usedNanos = nowNanos;
         }
         listed = targets;

@@ -3,12 +3,16 @@ package io.gossipdiscovery.internal.catalog;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 
+import org.jspecify.annotations.Nullable;
+
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -28,11 +32,25 @@ import java.util.Set;
  */
 public final class MemberCatalog implements Catalog {
     /** A catalog without services. */
-    public static final MemberCatalog EMPTY = new MemberCatalog(0, Map.of(), Map.of(), List.of());
+    public static final MemberCatalog EMPTY =
+            new MemberCatalog(0, Map.of(), HeldCatalog.EMPTY, Map.of(), Map.of(), List.of());
+
+    /** How long the instances that a node held stay listed after it has ended. */
+    public static final Duration ORPHAN_TIME = Duration.ofMinutes(2);
+
+    /** Stands for one death, departure or restart of a node that held instances. */
+    public static final class HolderEnd {
+        HolderEnd() {}
+    }
 
     private final long version;
 
     /** Entries by the name of the service in lower case, sorted by node. No list is empty. */
+    private final Map<String, List<CatalogEntry>> own;
+
+    private final HeldCatalog held;
+
+    /** The own entries of each service, and then the held ones. */
     private final Map<String, List<CatalogEntry>> live;
 
     private final Map<String, List<CatalogEntry>> lost;
@@ -40,10 +58,14 @@ public final class MemberCatalog implements Catalog {
 
     private MemberCatalog(
             long version,
+            Map<String, List<CatalogEntry>> own,
+            HeldCatalog held,
             Map<String, List<CatalogEntry>> live,
             Map<String, List<CatalogEntry>> lost,
             List<String> services) {
         this.version = version;
+        this.own = own;
+        this.held = held;
         this.live = live;
         this.lost = lost;
         this.services = services;
@@ -94,15 +116,16 @@ public final class MemberCatalog implements Catalog {
         }
         changed.removeIf(member -> old.remove(member.id(), member)); // it has only moved
 
-        Edit nextLive = new Edit(live);
+        HeldCatalog nextHeld = held.next(old.values(), changed);
+        Edit nextOwn = new Edit(own);
         Edit nextLost = new Edit(lost);
         for (Member member : old.values()) {
-            nextLive.remove(member);
+            nextOwn.remove(member);
         }
         for (Member member : changed) {
             Member was = old.get(member.id());
             if (member.status().isLive()) {
-                member.instances().forEach(instance -> nextLive.add(entry(member, instance)));
+                member.instances().forEach(instance -> nextOwn.add(entry(member, instance)));
             } else if (member.isLost() && was != null && was.isLost()) {
                 old.remove(member.id()); // keep its entries: a removed one must not return
             } else if (member.isLost()) {
@@ -118,7 +141,7 @@ public final class MemberCatalog implements Catalog {
         for (List<CatalogEntry> entries : lost.values()) {
             entries.stream().filter(entry -> isTaken(entry, running)).forEach(nextLost::remove);
         }
-        return with(nextLive.result(), nextLost.result());
+        return with(nextOwn.result(), nextHeld, nextLost.result());
     }
 
     /** Returns the lost instances that an earlier catalog did not have. */
@@ -150,14 +173,39 @@ public final class MemberCatalog implements Catalog {
     public MemberCatalog withoutLost(CatalogEntry entry) {
         Edit nextLost = new Edit(lost);
         nextLost.remove(entry);
-        return with(live, nextLost.result());
+        return with(own, held, nextLost.result());
+    }
+
+    /**
+     * Returns the ends of holders that an earlier catalog did not know. Pass each to {@link
+     * #withoutOrphans} after {@link #ORPHAN_TIME}.
+     */
+    public List<HolderEnd> holderEndsSince(MemberCatalog earlier) {
+        if (held == earlier.held) {
+            return List.of();
+        }
+        List<HolderEnd> known = earlier.held.ends();
+        return held.ends().stream().filter(end -> !known.contains(end)).toList();
+    }
+
+    /** Returns the catalog without the orphans of one holder, or {@code this} if it has none. */
+    public MemberCatalog withoutOrphans(HolderEnd end) {
+        return with(own, held.withoutOrphans(end), lost);
+    }
+
+    /** Returns the best copy or withdrawal of a node other than {@code self}, or null. */
+    @Nullable HeldInstance heldByOthers(Instance.Key key, NodeId self) {
+        return held.ofOthers(key, self);
     }
 
     private MemberCatalog with(
-            Map<String, List<CatalogEntry>> nextLive, Map<String, List<CatalogEntry>> nextLost) {
-        if (nextLive == live && nextLost == lost) {
+            Map<String, List<CatalogEntry>> nextOwn,
+            HeldCatalog nextHeld,
+            Map<String, List<CatalogEntry>> nextLost) {
+        if (nextOwn == own && nextHeld == held && nextLost == lost) {
             return this;
         }
+        Map<String, List<CatalogEntry>> nextLive = merge(nextOwn, nextHeld);
         Map<String, List<CatalogEntry>> both = new HashMap<>(nextLost);
         both.putAll(nextLive);
         List<String> names =
@@ -165,7 +213,52 @@ public final class MemberCatalog implements Catalog {
                         .map(entries -> entries.get(0).instance().service())
                         .sorted(String.CASE_INSENSITIVE_ORDER)
                         .toList();
-        return new MemberCatalog(version + 1, nextLive, nextLost, names);
+        return new MemberCatalog(version + 1, nextOwn, nextHeld, nextLive, nextLost, names);
+    }
+
+    private Map<String, List<CatalogEntry>> merge(
+            Map<String, List<CatalogEntry>> nextOwn, HeldCatalog nextHeld) {
+        if (nextHeld.entries().isEmpty()) {
+            return nextOwn;
+        }
+        Map<String, List<CatalogEntry>> merged = new HashMap<>(nextOwn);
+        nextHeld.entries()
+                .forEach(
+                        (key, entries) -> {
+                            List<CatalogEntry> before = live.get(key);
+                            boolean isSame =
+                                    entries == held.entries().get(key)
+                                            && nextOwn.get(key) == own.get(key);
+                            List<CatalogEntry> after =
+                                    isSame && before != null
+                                            ? before
+                                            : ownFirst(
+                                                    nextOwn.getOrDefault(key, List.of()), entries);
+                            merged.put(key, after.equals(before) ? before : after);
+                        });
+        return merged;
+    }
+
+    /** Returns the own entries of a service, and the held ones with another id and address. */
+    private static List<CatalogEntry> ownFirst(List<CatalogEntry> own, List<CatalogEntry> held) {
+        Set<String> ids = new HashSet<>();
+        Set<String> addresses = new HashSet<>();
+        for (CatalogEntry entry : own) {
+            ids.add(entry.instance().id());
+            addresses.add(address(entry.instance()));
+        }
+        List<CatalogEntry> all = new ArrayList<>(own);
+        for (CatalogEntry entry : held) {
+            Instance it = entry.instance();
+            if (!ids.contains(it.id()) && (it.port() == 0 || !addresses.contains(address(it)))) {
+                all.add(entry);
+            }
+        }
+        return Collections.unmodifiableList(all);
+    }
+
+    private static String address(Instance instance) {
+        return instance.host().toLowerCase(Locale.ROOT) + ":" + instance.port();
     }
 
     private static CatalogEntry entry(Member member, Instance instance) {

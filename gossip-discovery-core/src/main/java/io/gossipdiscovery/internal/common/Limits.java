@@ -28,8 +28,17 @@ public final class Limits {
     /** Maximum number of service instances that one node can register. */
     public static final int INSTANCES = 256;
 
-    /** Maximum size of everything that a node announces, in bytes. */
-    public static final int NODE_METADATA_BYTES = 64 * 1024;
+    /** Maximum size of a node's labels and own instances together, in bytes. */
+    public static final int OWN_BYTES = 64 * 1024;
+
+    /** Maximum number of instances that one node can hold for others, and of its withdrawals. */
+    public static final int HELD_INSTANCES = 2048;
+
+    /** Maximum size of a node's held instances and withdrawals together, in bytes. */
+    public static final int HELD_BYTES = 440 * 1024;
+
+    /** Maximum size of everything that a node announces, in bytes. It fits one TCP packet. */
+    public static final int NODE_METADATA_BYTES = OWN_BYTES + HELD_BYTES + Long.BYTES;
 
     /** Maximum payload size of an application event, request or response, in bytes. */
     public static final int PAYLOAD_BYTES = 64 * 1024;

@@ -1,7 +1,11 @@
 package io.gossipdiscovery.internal.node;
 
+import io.gossipdiscovery.catalog.HeldInstances;
+import io.gossipdiscovery.internal.catalog.Claims;
 import io.gossipdiscovery.internal.engine.Supervisor;
 import io.gossipdiscovery.internal.swim.message.MetadataCodec;
+import io.gossipdiscovery.model.HeldInstance;
+import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.NodeMetadata;
@@ -10,17 +14,23 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
-/** The service instances of this node, in the order of their registration. Thread-safe. */
+/** The service instances of this node, and those that it holds for others. Thread-safe. */
 public final class LocalServices {
     private final SortedMap<String, String> labels;
     private final Supervisor supervisor;
     private final BooleanSupplier isActive;
     private final AtomicBoolean isPublishing = new AtomicBoolean();
 
+    private final Held held;
+
+    /** The node's own instances, in the order of their registration. */
     private volatile Map<Instance.Key, Instance> byKey = Map.of();
 
     /**
@@ -29,10 +39,19 @@ public final class LocalServices {
      * @param isActive tells whether this node is a cluster member that has not begun to leave
      */
     LocalServices(
-            SortedMap<String, String> labels, Supervisor supervisor, BooleanSupplier isActive) {
+            SortedMap<String, String> labels,
+            Supervisor supervisor,
+            BooleanSupplier isActive,
+            NodeState view,
+            ScheduledExecutorService background) {
+        this.held = new Held(view, background);
         this.labels = labels;
         this.supervisor = supervisor;
         this.isActive = isActive;
+    }
+
+    HeldInstances held() {
+        return held;
     }
 
     public List<Instance> instances() {
@@ -47,10 +66,14 @@ public final class LocalServices {
      * @throws IllegalStateException if this node has left or is closed
      */
     public void replace(Collection<Instance.Key> removed, Collection<Instance> added) {
+        checkActive();
+        update(removed, added);
+    }
+
+    private void checkActive() {
         if (!isActive.getAsBoolean()) {
             throw new IllegalStateException("this node has left or is closed");
         }
-        update(removed, added);
     }
 
     /** Removes the instance with this key. Returns whether it existed. */
@@ -95,7 +118,7 @@ public final class LocalServices {
                     supervisor.command(
                             (swim, now) -> {
                                 isPublishing.set(false);
-                                swim.setInstances(now, instances());
+                                swim.setInstances(now, instances(), held.announced());
                             });
         } finally {
             if (!isQueued) {
@@ -108,5 +131,83 @@ public final class LocalServices {
     void publishAgain() {
         isPublishing.set(false);
         publish();
+    }
+
+    /** Adds the lock, the catalog and the time to {@link Claims}. */
+    private final class Held implements HeldInstances {
+        /** Old withdrawals are dropped at this interval, so that many of them make one change. */
+        private static final long EXPIRY_SECONDS = 10;
+
+        private final NodeState view;
+        private final ScheduledExecutorService background;
+        private final Claims claims = new Claims(MetadataCodec::size);
+        private boolean isWatching;
+        private boolean isExpiring;
+
+        Held(NodeState view, ScheduledExecutorService background) {
+            this.view = view;
+            this.background = background;
+        }
+
+        @Override
+        public synchronized void hold(Instance instance, Holding holding) {
+            checkActive();
+            publishIf(claims.hold(instance, holding, view.currentCatalog(), view.self()));
+        }
+
+        @Override
+        public synchronized void release(Instance.Key key) {
+            publishIf(claims.release(key));
+        }
+
+        @Override
+        public synchronized void withdraw(Instance.Key key) {
+            publishIf(claims.withdraw(key, view.currentCatalog(), view.self(), System.nanoTime()));
+            expireLater();
+        }
+
+        @Override
+        public synchronized Optional<Instance> get(Instance.Key key) {
+            return claims.get(key);
+        }
+
+        @Override
+        public List<Instance> all() {
+            return announced().stream()
+                    .filter(it -> !it.isWithdrawn())
+                    .map(HeldInstance::instance)
+                    .toList();
+        }
+
+        synchronized List<HeldInstance> announced() {
+            return claims.announced();
+        }
+
+        private void publishIf(boolean isChanged) {
+            if (isChanged && !isWatching) {
+                isWatching = true;
+                view.watch(view::catalog, any -> dropOutdated(), background);
+            }
+            if (isChanged) {
+                publish();
+            }
+        }
+
+        private synchronized void dropOutdated() {
+            publishIf(claims.dropOutdated(view.currentCatalog(), view.self()));
+        }
+
+        private void expireLater() {
+            if (!isExpiring && claims.hasWithdrawals()) {
+                isExpiring = true;
+                background.schedule(this::expire, EXPIRY_SECONDS, TimeUnit.SECONDS);
+            }
+        }
+
+        private synchronized void expire() {
+            isExpiring = false;
+            publishIf(claims.expire(System.nanoTime()));
+            expireLater();
+        }
     }
 }

@@ -129,7 +129,9 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         peerSearch = new PeerSearch(config, seeds, view, threads, keyWarnings);
         supervisor = new Supervisor(newEngine(self, eventLoop, transport), this);
         messageHandlers = new MessageHandlers(threads, this::answer);
-        services = new LocalServices(config.labels(), supervisor, this::isActive);
+        services =
+                new LocalServices(
+                        config.labels(), supervisor, this::isActive, view, threads.background());
         waits = new Waits(supervisor, threads.futures());
         messaging = new NodeMessaging(supervisor, view, threads, messageHandlers, this::isActive);
         this.listeners.addAll(

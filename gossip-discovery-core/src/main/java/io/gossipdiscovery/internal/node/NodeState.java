@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -25,10 +27,10 @@ import java.util.function.Supplier;
 
 /**
  * The members, catalog and health that the application sees. The event loop updates this state,
- * except that a background thread drops lost instances. Any thread may read it.
+ * except that a background thread drops lost instances and orphans. Any thread may read it.
  */
 public final class NodeState implements SwimListener {
-    private final Executor background;
+    private final ScheduledExecutorService background;
     private final Watchers watchers = new Watchers();
     private final AtomicBoolean isNotifying = new AtomicBoolean();
     private final AtomicLong changes = new AtomicLong();
@@ -117,7 +119,17 @@ public final class NodeState implements SwimListener {
         members = latest;
         peers = swim.peers();
         after.lostSince(before).forEach(this::check);
+        after.holderEndsSince(before).forEach(this::dropOrphansLater);
         changed();
+    }
+
+    private void dropOrphansLater(MemberCatalog.HolderEnd end) {
+        Runnable drop =
+                () -> {
+                    catalog.updateAndGet(current -> current.withoutOrphans(end));
+                    changed();
+                };
+        background.schedule(drop, MemberCatalog.ORPHAN_TIME.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     /** Checks the lost instances of the member at an address again. Any thread may call it. */
@@ -129,7 +141,7 @@ public final class NodeState implements SwimListener {
         lostCheck.start(lost, () -> drop(lost));
     }
 
-    private MemberCatalog currentCatalog() {
+    MemberCatalog currentCatalog() {
         return Objects.requireNonNull(catalog.get());
     }
 

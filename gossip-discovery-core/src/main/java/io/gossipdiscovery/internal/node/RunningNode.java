@@ -2,6 +2,7 @@ package io.gossipdiscovery.internal.node;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.HeldInstances;
 import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.diagnostics.Diagnostics;
@@ -123,6 +124,11 @@ public final class RunningNode implements GossipDiscovery {
     @Override
     public List<Instance> registered() {
         return node.services().instances();
+    }
+
+    @Override
+    public HeldInstances held() {
+        return node.services().held();
     }
 
     @Override

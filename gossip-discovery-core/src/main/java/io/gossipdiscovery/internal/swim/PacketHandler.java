@@ -149,6 +149,8 @@ final class PacketHandler {
                 membership.merge(status, mustGossip);
             } else if (rumor instanceof Rumor.Metadata metadata) {
                 membership.merge(metadata, mustGossip);
+            } else if (rumor instanceof Rumor.MetadataDelta delta) {
+                membership.merge(delta, mustGossip);
             } else if (rumor instanceof Rumor.MetadataVersion announced) {
                 membership.localMember().merge(announced);
             }

@@ -23,6 +23,7 @@ import io.gossipdiscovery.internal.swim.runtime.Timers;
 import io.gossipdiscovery.internal.swim.sync.Joiner;
 import io.gossipdiscovery.internal.swim.sync.Sync;
 import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
@@ -208,13 +209,22 @@ public final class Swim {
     }
 
     /**
-     * Replaces the instances that this node serves.
+     * Replaces the instances that this node serves. It then holds none for others.
      *
      * @throws IllegalArgumentException if they are too many or too large; nothing changes then
      */
     public void setInstances(long nowNanos, List<Instance> instances) {
+        setInstances(nowNanos, instances, List.of());
+    }
+
+    /**
+     * Replaces the instances that this node serves, and those that it holds for others.
+     *
+     * @param held in {@link HeldInstance#ORDER}. The caller keeps them within their limits
+     */
+    public void setInstances(long nowNanos, List<Instance> instances, List<HeldInstance> held) {
         setTime(nowNanos);
-        membership.localMember().setInstances(instances);
+        membership.localMember().setInstances(instances, held);
         applyMemberChanges();
     }
 

@@ -14,6 +14,7 @@ import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.internal.swim.runtime.Timers.Timer;
 import io.gossipdiscovery.model.FailureEvidence;
 import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.NodeMetadata;
 
 import java.util.List;
 
@@ -85,19 +86,29 @@ public final class Gossiper {
         isUrgent |= isSelf && change.isRefutation();
         Rumor news =
                 change.cause() instanceof Rumor.Metadata metadata
-                        ? sender.fitUdp(metadata)
+                        ? sender.fitUdp(onlyChanges(metadata, change))
                         : change.cause();
         sender.queue().add(news);
         if (config.mode() != DisseminationMode.PULL) {
             startRoundWithin(config.eagerDelay().toNanos());
             // Only metadata itself is large enough to wait for the limit. Its version is not.
-            boolean isWithinLimit = !(news instanceof Rumor.Metadata) || sender.waitNanos() == 0;
+            boolean isWithinLimit = RumorCodec.metadataBytes(news) == 0 || sender.waitNanos() == 0;
             if (hasJoined && isWithinLimit && (isSelf || isOwnRefusalReport(news))) {
                 announce(news);
             } else if (news instanceof Rumor.Suspect && isReportedHere(news)) {
                 sender.sendGossip(change.member().id()); // so the suspect can refute at once
             }
         }
+    }
+
+    /** Returns a delta in place of the metadata, if that is too large for a UDP packet. */
+    private Rumor.MetadataRumor onlyChanges(Rumor.Metadata metadata, MemberChange change) {
+        NodeMetadata before =
+                change.before() == null ? null : change.before().metadata().orElse(null);
+        boolean isLarge = metadata.content().length > sender.udpRoom();
+        return isLarge && before != null && change.member().metadata() != null
+                ? change.member().metadataRumorFrom(before.version())
+                : metadata;
     }
 
     /**
@@ -107,7 +118,7 @@ public final class Gossiper {
     private static boolean isArrival(MemberChange change) {
         Member before = change.before();
         return change.cause() instanceof Rumor.Metadata
-                ? before == null || before.instances().isEmpty()
+                ? before == null || before.instances().isEmpty() && before.held().isEmpty()
                 : change.cause() instanceof Rumor.Alive alive && alive.incarnation() == 1;
     }
 

@@ -81,8 +81,8 @@ public final class PacketSender {
     }
 
     /** Returns the metadata if it fits in a UDP packet, otherwise a rumor with only the version. */
-    public Rumor fitUdp(Rumor.Metadata metadata) {
-        return metadata.content().length <= udpRoom()
+    public Rumor fitUdp(Rumor.MetadataRumor metadata) {
+        return RumorCodec.metadataBytes(metadata) <= udpRoom()
                 ? metadata
                 : new Rumor.MetadataVersion(metadata.about(), metadata.version());
     }

@@ -121,11 +121,8 @@ public final class PropagationTracker {
         NodeId from = packet.sender();
         NodeId self = members.self().id();
         for (Rumor rumor : packet.rumors()) {
-            if (rumor instanceof Rumor.Metadata metadata && self.equals(rumor.about())) {
+            if (rumor instanceof Rumor.MetadataRumor metadata && self.equals(rumor.about())) {
                 versionReceived(from, metadata.version());
-            } else if (rumor instanceof Rumor.MetadataVersion announced
-                    && self.equals(rumor.about())) {
-                versionReceived(from, announced.version());
             }
         }
         if (packet.message() instanceof Message.Ping ping) {

@@ -8,6 +8,7 @@ import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.internal.swim.runtime.Timers;
 import io.gossipdiscovery.internal.swim.runtime.Timers.Timer;
 import io.gossipdiscovery.internal.swim.runtime.TokenBucket;
+import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.MemberStatus;
@@ -48,8 +49,8 @@ public final class LocalMember {
     private final Reachability reachability;
     private long generationChangedNanos = Timers.NEVER;
 
-    /** Service instances whose publication the rate limit is delaying, or null if none. */
-    private @Nullable List<Instance> pendingInstances;
+    /** The metadata whose publication the rate limit is delaying, or null if none. */
+    private @Nullable NodeMetadata pending;
 
     private final Timer pendingTimer = new Timer();
 
@@ -83,21 +84,24 @@ public final class LocalMember {
      * Replaces the service instances of this node. Changes are rate-limited: if they come too fast,
      * sending is delayed and only the latest one is sent.
      *
-     * @throws IllegalArgumentException if the metadata would be too large
+     * @param held in {@link HeldInstance#ORDER}. The caller keeps them within their limits
+     * @throws IllegalArgumentException if the node's own instances are too many or too large
      */
-    public void setInstances(List<Instance> instances) {
+    public void setInstances(List<Instance> instances, List<HeldInstance> held) {
         if (isLeaving()) {
             return;
         }
-        if (metadata().instances().equals(instances)) {
-            pendingInstances = null;
+        if (metadata().instances().equals(instances) && metadata().held().equals(held)) {
+            pending = null;
             return;
         }
-        encode(metadata().next(instances)); // throws if it is too large
-        boolean isUrgent = mustStopCalls(metadata().instances(), instances);
+        encode(new NodeMetadata(1, metadata().labels(), instances)); // throws if it is too large
+        boolean isUrgent =
+                mustStopCalls(metadata().instances(), instances)
+                        || mustStopCalls(listed(metadata().held()), listed(held));
         int allowedDebt = isUrgent ? URGENT_CHANGE_BURST - CHANGE_BURST : 0;
         long waitNanos = changeLimit.waitNanos(1 - allowedDebt);
-        pendingInstances = List.copyOf(instances);
+        pending = new NodeMetadata(1, metadata().labels(), instances, held);
         pendingTimer.cancel();
         if (waitNanos == 0) {
             sendPendingInstances();
@@ -112,7 +116,7 @@ public final class LocalMember {
      * the version that this change will get.
      */
     public long latestVersion() {
-        return self.metadataVersion() + (pendingInstances == null ? 0 : 1);
+        return self.metadataVersion() + (pending == null ? 0 : 1);
     }
 
     /** Sets this node's status to LEFT and gossips it. */
@@ -175,7 +179,7 @@ public final class LocalMember {
             return;
         }
         if (version < WireFormat.MAX_COUNTER / 2) { // leaves room for later changes
-            write(new NodeMetadata(version + 1, metadata().labels(), metadata().instances()));
+            write(withVersion(metadata(), version + 1));
         } else {
             startGeneration(self.id.generation());
         }
@@ -229,7 +233,7 @@ public final class LocalMember {
         NodeId before = self.id;
         long step = 1 + context.random().nextInt(MAX_GENERATION_STEP - 1);
         NodeId after = new NodeId(before.address(), above + step);
-        NodeMetadata metadata = new NodeMetadata(1, metadata().labels(), metadata().instances());
+        NodeMetadata metadata = withVersion(metadata(), 1);
         members.update(
                 self,
                 new Rumor.Alive(after, 1),
@@ -244,12 +248,20 @@ public final class LocalMember {
     }
 
     private void sendPendingInstances() {
-        if (pendingInstances != null && !isLeaving()) {
-            NodeMetadata next = metadata().next(pendingInstances);
-            pendingInstances = null;
+        if (pending != null && !isLeaving()) {
+            NodeMetadata next = withVersion(pending, self.metadataVersion() + 1);
+            pending = null;
             changeLimit.spend(1);
             write(next);
         }
+    }
+
+    private static NodeMetadata withVersion(NodeMetadata metadata, long version) {
+        return new NodeMetadata(version, metadata.labels(), metadata.instances(), metadata.held());
+    }
+
+    private static List<Instance> listed(List<HeldInstance> held) {
+        return held.stream().filter(it -> !it.isWithdrawn()).map(HeldInstance::instance).toList();
     }
 
     private void write(NodeMetadata next) {

@@ -69,6 +69,12 @@ public final class MemberState {
     private long encodedMetadataHash;
     private int countedMetadataBytes;
 
+    /** The latest changes of the metadata. Null unless the member holds instances for others. */
+    private @Nullable MetadataLog log;
+
+    /** Whether a delta did not fit the metadata that this node has. */
+    private boolean needsWholeMetadata;
+
     /**
      * What this node learned from exchanging packets with the member, such as when it last
      * answered. Null until needed, because a node rarely contacts most members of a large cluster.
@@ -183,6 +189,35 @@ public final class MemberState {
         return new Rumor.Metadata(id, version, encodedMetadata);
     }
 
+    /**
+     * Returns the smallest rumor that brings a node from a version to the latest metadata. Throws
+     * if there is none.
+     *
+     * @param base the version that the node has, or 0
+     */
+    public Rumor.MetadataRumor metadataRumorFrom(long base) {
+        Rumor.Metadata whole = metadataRumor();
+        Rumor.MetadataDelta delta = log == null ? null : log.deltaFrom(base, whole);
+        return delta != null && delta.contentBytes() < encodedMetadata.length / 2 ? delta : whole;
+    }
+
+    /** Returns the version to which this node can apply a delta, or 0 if it needs the whole. */
+    public long deltaBase() {
+        return metadata == null || metadata.held().isEmpty() || needsWholeMetadata
+                ? 0
+                : metadata.version();
+    }
+
+    /** Returns the metadata after a delta, or null if that is no news or does not fit. */
+    Rumor.@Nullable Metadata apply(Rumor.MetadataDelta delta) {
+        if (deltaBase() < Math.max(1, delta.base()) || delta.version() <= metadataVersion()) {
+            return null;
+        }
+        byte[] content = MetadataLog.parts(encodedMetadata).apply(delta);
+        needsWholeMetadata = content == null;
+        return content == null ? null : new Rumor.Metadata(id, delta.version(), content);
+    }
+
     /** Returns the member's current status as a rumor. */
     public Rumor.StatusRumor statusRumor(long nowNanos) {
         // Rounded up, so that no node remembers a dead member longer than the one that reports it.
@@ -250,6 +285,14 @@ public final class MemberState {
     }
 
     void setMetadata(NodeMetadata metadata, byte[] encoded) {
+        NodeMetadata before = this.metadata;
+        if (before == null || before.held().isEmpty() || before.version() >= metadata.version()) {
+            log = null;
+        } else {
+            log = log != null ? log : new MetadataLog();
+            log.add(metadataRumor(), encoded);
+        }
+        this.needsWholeMetadata = false;
         this.metadata = metadata;
         this.encodedMetadata = encoded;
         this.encodedMetadataHash = MetadataCodec.hash(encoded);
@@ -266,6 +309,7 @@ public final class MemberState {
 
     void dropMetadata() {
         metadata = null;
+        log = null;
         encodedMetadata = new byte[0];
         encodedMetadataHash = 0;
         countedMetadataBytes = 0;

@@ -143,7 +143,7 @@ public final class Membership {
         }
         NodeMetadata metadata =
                 ReceivedMetadata.read(
-                        rumor, members.self().address(), reason -> drop(rumor, reason));
+                        rumor, known, members.self().address(), reason -> drop(rumor, reason));
         if (metadata == null) {
             reject(rumor, Rejection.MALFORMED);
             return;
@@ -160,6 +160,19 @@ public final class Membership {
         } else {
             reject(rumor, Rejection.METADATA_LIMIT);
             metadataLimit.refuse(member, MetadataLimit.Refused.of(rumor, countedBytes));
+        }
+    }
+
+    /** Merges the changes of a member's metadata, if this node has the version before them. */
+    public void merge(Rumor.MetadataDelta delta, boolean mustGossip) {
+        MemberState member = members.get(delta.about().address());
+        if (isAboutSelf(delta)) {
+            localMember.merge(new Rumor.MetadataVersion(delta.about(), delta.version()));
+        } else if (member != null && member.id.equals(delta.about())) {
+            Rumor.Metadata whole = member.apply(delta);
+            if (whole != null) {
+                merge(whole, mustGossip);
+            }
         }
     }
 

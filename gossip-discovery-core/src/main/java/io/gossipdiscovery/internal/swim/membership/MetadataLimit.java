@@ -4,6 +4,7 @@ import io.gossipdiscovery.internal.swim.message.MetadataCodec;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.internal.swim.runtime.Timers.Timer;
+import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeMetadata;
 
@@ -64,10 +65,13 @@ final class MetadataLimit {
         for (Instance instance : metadata.instances()) {
             entries += instance.metadata().size();
         }
+        for (HeldInstance held : metadata.held()) {
+            entries += held.instance().metadata().size();
+        }
         int bytes =
                 BYTES_PER_TEXT_BYTE * encodedBytes
                         + ENTRY_BYTES * entries
-                        + INSTANCE_BYTES * metadata.instances().size();
+                        + INSTANCE_BYTES * (metadata.instances().size() + metadata.held().size());
         return bytes <= SMALL_BYTES ? 0 : bytes;
     }
 

@@ -3,14 +3,19 @@ package io.gossipdiscovery.internal.swim.membership;
 import io.gossipdiscovery.internal.swim.message.MetadataCodec;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeMetadata;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
@@ -36,7 +41,21 @@ public final class ReceivedMetadata {
      */
     public static @Nullable NodeMetadata read(
             Rumor.Metadata rumor, Address here, Consumer<String> dropped) {
-        NodeMetadata all = MetadataCodec.decode(rumor.version(), rumor.content(), dropped);
+        return read(rumor, null, here, dropped);
+    }
+
+    /** Does not decode and check again the held instances that {@code known} has already. */
+    static @Nullable NodeMetadata read(
+            Rumor.Metadata rumor,
+            @Nullable MemberState known,
+            Address here,
+            Consumer<String> dropped) {
+        NodeMetadata earlier = known == null ? null : known.metadata();
+        byte[] earlierContent =
+                known == null || earlier == null ? new byte[0] : known.metadataRumor().content();
+        NodeMetadata all =
+                MetadataCodec.decode(
+                        rumor.version(), rumor.content(), earlier, earlierContent, dropped);
         if (all == null) {
             return null;
         }
@@ -50,7 +69,19 @@ public final class ReceivedMetadata {
                 dropped.accept("two instances of " + instance.service() + " have the same id");
             }
         }
-        return new NodeMetadata(all.version(), all.labels(), List.copyOf(kept.values()));
+        Set<HeldInstance> checked = Collections.newSetFromMap(new IdentityHashMap<>(0));
+        checked.addAll(earlier == null ? List.of() : earlier.held());
+        List<HeldInstance> held = new ArrayList<>();
+        for (HeldInstance it : all.held()) {
+            boolean needsCheck = !it.isWithdrawn() && !checked.contains(it);
+            String forbidden = needsCheck ? forbiddenHost(it.instance(), owner, here) : null;
+            if (forbidden != null) {
+                dropped.accept(forbidden);
+            } else {
+                held.add(it);
+            }
+        }
+        return new NodeMetadata(all.version(), all.labels(), List.copyOf(kept.values()), held);
     }
 
     /**

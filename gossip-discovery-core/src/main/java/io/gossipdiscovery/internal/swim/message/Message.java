@@ -181,15 +181,21 @@ public sealed interface Message {
         }
     }
 
-    /** Asks for the metadata of some members. */
-    record MetadataRequest(List<NodeId> owners) implements Message {
-        public MetadataRequest {
-            owners = List.copyOf(owners);
+    /**
+     * Asks for the metadata of some members.
+     *
+     * @param bases for each owner, the version from which on a delta is enough, or 0. May be empty
+     */
+    record MetadataRequest(List<NodeId> owners, List<Long> bases) implements Message {
+        public MetadataRequest(List<NodeId> owners) {
+            this(List.copyOf(owners), List.of());
         }
 
         @Override
         public Message readOrWrite(Codec codec) {
-            return new MetadataRequest(codec.list(owners, Codec.ANY_NODE, codec::node));
+            return new MetadataRequest(
+                    codec.list(owners, Codec.ANY_NODE, codec::node),
+                    codec.lastList(bases, 0L, codec::varint));
         }
     }
 

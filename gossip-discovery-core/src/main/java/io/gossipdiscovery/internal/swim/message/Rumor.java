@@ -7,6 +7,8 @@ import io.gossipdiscovery.model.NodeId;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
+
 /**
  * A statement about a member that nodes pass on. Any node may send a {@link StatusRumor}. Only the
  * member itself creates its {@link Metadata}; others pass that on unchanged.
@@ -144,8 +146,13 @@ public sealed interface Rumor {
         }
     }
 
+    /** A statement about a member's metadata. The higher version wins. */
+    sealed interface MetadataRumor extends Rumor {
+        long version();
+    }
+
     /** Metadata of a member, still encoded: only nodes that do not have it yet decode it. */
-    record Metadata(NodeId about, long version, byte[] content) implements Rumor {
+    record Metadata(NodeId about, long version, byte[] content) implements MetadataRumor {
         @Override
         public Rumor readOrWrite(Codec codec) {
             return new Metadata(
@@ -159,10 +166,40 @@ public sealed interface Rumor {
      * The version of a member's metadata, without the metadata itself. Saves space in UDP packets
      * and in syncs. Receivers that lack this version request the metadata.
      */
-    record MetadataVersion(NodeId about, long version) implements Rumor {
+    record MetadataVersion(NodeId about, long version) implements MetadataRumor {
         @Override
         public Rumor readOrWrite(Codec codec) {
             return new MetadataVersion(codec.node(about), codec.varint(version));
+        }
+    }
+
+    /**
+     * The changes of a member's metadata from version {@code base} to {@code version}. A node that
+     * cannot apply them treats them as a {@link MetadataVersion}.
+     *
+     * @param hash the {@link MetadataCodec#hash} of the result
+     * @param head everything before the held instances; empty if that has not changed
+     * @param held the encoded held instances that have changed. One that is gone has only its
+     *     service and id
+     */
+    record MetadataDelta(
+            NodeId about, long base, long version, long hash, byte[] head, List<byte[]> held)
+            implements MetadataRumor {
+
+        /** Returns an upper bound for the size of {@code head} and {@code held} in a packet. */
+        public int contentBytes() {
+            return head.length + held.stream().mapToInt(it -> it.length + 3).sum();
+        }
+
+        @Override
+        public Rumor readOrWrite(Codec codec) {
+            return new MetadataDelta(
+                    codec.node(about),
+                    codec.varint(base),
+                    codec.varint(version),
+                    codec.int64(hash),
+                    codec.bytes(head, Limits.OWN_BYTES),
+                    codec.list(held, new byte[0], it -> codec.bytes(it, Limits.HELD_BYTES)));
         }
     }
 }

@@ -28,15 +28,23 @@ public final class RumorCodec {
                     new Rumor.Dead(Codec.ANY_NODE, 0, Codec.ANY_NODE, 0, NO_REPLY, null),
                     new Rumor.Left(Codec.ANY_NODE, 0, 0),
                     new Rumor.Metadata(Codec.ANY_NODE, 0, new byte[0]),
-                    new Rumor.MetadataVersion(Codec.ANY_NODE, 0));
+                    new Rumor.MetadataVersion(Codec.ANY_NODE, 0),
+                    new Rumor.MetadataDelta(Codec.ANY_NODE, 0, 0, 0, new byte[0], List.of()));
 
     private RumorCodec() {}
 
     public static byte[] encode(Rumor rumor) {
-        int metadataBytes = rumor instanceof Rumor.Metadata it ? it.content().length : 0;
-        ByteBuffer out = ByteBuffer.allocate(MAX_SMALL_BYTES + metadataBytes);
+        ByteBuffer out = ByteBuffer.allocate(MAX_SMALL_BYTES + metadataBytes(rumor));
         Codec.writer(out).oneOf(KINDS, rumor, Rumor::readOrWrite);
         return Arrays.copyOf(out.array(), out.position());
+    }
+
+    /** Returns the size of the metadata in a rumor, or 0 if it has none. */
+    public static int metadataBytes(Rumor rumor) {
+        if (rumor instanceof Rumor.MetadataDelta delta) {
+            return delta.contentBytes();
+        }
+        return rumor instanceof Rumor.Metadata metadata ? metadata.content().length : 0;
     }
 
     /** Reads the next rumor, or returns null for a kind that this release does not know. */

@@ -31,6 +31,9 @@ final class MetadataFetcher {
      */
     private static final int MAX_OWNERS_BY_TCP = 4_096;
 
+    /** Maximum size of one member in a request: its id and a version. */
+    private static final int OWNER_BYTES = WireFormat.MAX_NODE_BYTES + 9;
+
     private final SwimContext context;
     private final Membership membership;
     private final PacketSender sender;
@@ -41,7 +44,7 @@ final class MetadataFetcher {
      */
     private final Map<Address, Request> requests = new LinkedHashMap<>();
 
-    private record Request(Rumor.MetadataVersion wanted, long sentNanos) {}
+    private record Request(NodeId owner, long version, long sentNanos) {}
 
     MetadataFetcher(SwimContext context, Membership membership, PacketSender sender) {
         this.context = context;
@@ -51,33 +54,48 @@ final class MetadataFetcher {
 
     /**
      * Asks the sender of a packet for the metadata that this node lacks, for all members whose
-     * metadata the packet mentions only by version number.
+     * metadata the packet mentions only by version number, or by a delta that this node could not
+     * apply.
      *
      * @param isUdpOnly if true, asks only for as many members as fit into a UDP request
      */
     void fetch(Packet packet, boolean isUdpOnly) {
-        List<Rumor.MetadataVersion> missing = new ArrayList<>();
+        List<Rumor.MetadataRumor> missing = new ArrayList<>();
         for (Rumor rumor : packet.rumors()) {
-            if (rumor instanceof Rumor.MetadataVersion announced && isMissing(announced)) {
+            if (rumor instanceof Rumor.MetadataRumor announced
+                    && !(rumor instanceof Rumor.Metadata)
+                    && isMissing(announced)) {
                 missing.add(announced);
             }
         }
         if (missing.isEmpty()) {
             return;
         }
-        int maxByUdp = Math.min(MAX_OWNERS_BY_UDP, sender.udpRoom() / WireFormat.MAX_NODE_BYTES);
+        int maxByUdp = Math.min(MAX_OWNERS_BY_UDP, sender.udpRoom() / OWNER_BYTES);
         int max = isUdpOnly ? maxByUdp : MAX_OWNERS_BY_TCP;
         List<NodeId> owners = new ArrayList<>();
-        for (Rumor.MetadataVersion wanted : missing.subList(0, Math.min(max, missing.size()))) {
+        for (Rumor.MetadataRumor wanted : missing.subList(0, Math.min(max, missing.size()))) {
             owners.add(wanted.about());
             requests.remove(wanted.about().address());
-            requests.put(wanted.about().address(), new Request(wanted, context.now()));
+            requests.put(
+                    wanted.about().address(),
+                    new Request(wanted.about(), wanted.version(), context.now()));
         }
         TransportKind transport = owners.size() <= maxByUdp ? TransportKind.UDP : TransportKind.TCP;
-        sender.send(transport, packet.sender(), new Message.MetadataRequest(owners));
+        sender.send(transport, packet.sender(), new Message.MetadataRequest(owners, bases(owners)));
     }
 
-    private boolean isMissing(Rumor.MetadataVersion announced) {
+    /** Returns the versions to which this node can apply deltas, or nothing if there is none. */
+    private List<Long> bases(List<NodeId> owners) {
+        List<Long> bases = new ArrayList<>();
+        for (NodeId owner : owners) {
+            MemberState member = membership.members().get(owner.address());
+            bases.add(member == null ? 0 : member.deltaBase());
+        }
+        return bases.stream().anyMatch(base -> base > 0) ? bases : List.of();
+    }
+
+    private boolean isMissing(Rumor.MetadataRumor announced) {
         Address owner = announced.about().address();
         if (announced.version() > WireFormat.MAX_COUNTER
                 || owner.equals(membership.members().self().address())) {
@@ -90,7 +108,7 @@ final class MetadataFetcher {
     }
 
     /** Whether this version, or a later one, was requested within the last sync interval. */
-    private boolean wasRequested(Rumor.MetadataVersion announced) {
+    private boolean wasRequested(Rumor.MetadataRumor announced) {
         long intervalNanos = context.config().sync().interval().toNanos();
         var oldest = requests.values().iterator();
         while (oldest.hasNext() && context.now() - oldest.next().sentNanos >= intervalNanos) {
@@ -98,7 +116,7 @@ final class MetadataFetcher {
         }
         Request last = requests.get(announced.about().address());
         return last != null
-                && last.wanted.about().equals(announced.about())
-                && last.wanted.version() >= announced.version();
+                && last.owner.equals(announced.about())
+                && last.version >= announced.version();
     }
 }

@@ -186,9 +186,7 @@ final class SyncExchange {
     }
 
     private static long version(Rumor rumor) {
-        return rumor instanceof Rumor.Metadata metadata
-                ? metadata.version()
-                : ((Rumor.MetadataVersion) rumor).version();
+        return ((Rumor.MetadataRumor) rumor).version();
     }
 
     private void send(

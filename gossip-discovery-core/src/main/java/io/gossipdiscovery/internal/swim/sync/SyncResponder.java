@@ -17,7 +17,9 @@ import io.gossipdiscovery.model.NodeId;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Answers sync and metadata requests at a limited rate. To prevent amplification attacks, UDP
@@ -185,18 +187,24 @@ final class SyncResponder {
         List<byte[]> byUdp = new ArrayList<>();
         List<byte[]> byTcp = new ArrayList<>();
         long left = BYTES_PER_SECOND;
-        for (NodeId id : request.owners().stream().distinct().toList()) {
+        Set<NodeId> answered = new HashSet<>();
+        for (int i = 0; i < request.owners().size(); i++) {
+            NodeId id = request.owners().get(i);
             MemberState owner = members.get(id.address());
-            if (owner == null || owner.metadata() == null || !owner.id().equals(id)) {
+            if (owner == null
+                    || owner.metadata() == null
+                    || !owner.id().equals(id)
+                    || !answered.add(id)) {
                 continue;
             }
             left -= owner.metadataBytes();
             if (left < 0) {
                 break;
             }
-            boolean isSmall = owner.metadataBytes() <= sender.udpRoom();
-            (mayAnswerByUdp && isSmall ? byUdp : byTcp)
-                    .add(RumorCodec.encode(owner.metadataRumor()));
+            long base = i < request.bases().size() ? request.bases().get(i) : 0;
+            Rumor rumor = owner.metadataRumorFrom(base);
+            boolean isSmall = RumorCodec.metadataBytes(rumor) <= sender.udpRoom();
+            (mayAnswerByUdp && isSmall ? byUdp : byTcp).add(RumorCodec.encode(rumor));
         }
         Message message = new Message.Gossip();
         byteLimit.spend(

@@ -1,0 +1,56 @@
+package io.gossipdiscovery.catalog;
+
+import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.Instance;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The instances that a node announces for other processes, such as a database or an application
+ * with Eureka's client. Get it from {@code GossipDiscovery.held()}.
+ *
+ * <p>A held instance differs from a node's own:
+ *
+ * <ul>
+ *   <li>If its node dies, leaves or restarts, the nodes that know it list it for two more minutes,
+ *       as an {@linkplain CatalogEntry#isOrphan orphan}. That ends when any node holds it again.
+ *   <li>Several nodes may hold it, and it is listed once. If one of them changes or withdraws it,
+ *       the others drop their copies.
+ *   <li>It is not listed while a node has an own instance of the service with the same id, or with
+ *       the same host and port.
+ *   <li>The node does not drain it, and does not check whether it runs.
+ * </ul>
+ *
+ * <p>Thread-safe. No method does I/O. Changes reach the catalog a moment later, and rapid ones are
+ * sent together. Only this library implements this interface.
+ */
+public interface HeldInstances {
+    /**
+     * Announces an instance, in place of any copy with the same service and id on any node. If the
+     * copy of another node is equal, both nodes hold it.
+     *
+     * @throws IllegalArgumentException if this node would hold more than 2,048 instances or 440 KB
+     * @throws IllegalStateException if this node has left or is closed
+     */
+    void hold(Instance instance, Holding holding);
+
+    /**
+     * Drops this node's copy, if there is one. The instance stays listed if another node holds it.
+     */
+    void release(Instance.Key key);
+
+    /**
+     * Removes an instance from the catalogs of all nodes, whichever nodes hold it. Does nothing if
+     * this node knows no held instance with this key.
+     */
+    void withdraw(Instance.Key key);
+
+    /**
+     * Returns this node's copy. Empty if another node has since changed or withdrawn the instance.
+     */
+    Optional<Instance> get(Instance.Key key);
+
+    /** Returns all copies of this node, sorted by service and id. */
+    List<Instance> all();
+}

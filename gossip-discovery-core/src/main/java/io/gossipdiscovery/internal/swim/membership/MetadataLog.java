@@ -1,0 +1,68 @@
+package io.gossipdiscovery.internal.swim.membership;
+
+import io.gossipdiscovery.internal.swim.message.MetadataCodec.Parts;
+import io.gossipdiscovery.internal.swim.message.Rumor;
+import io.gossipdiscovery.model.HeldInstance;
+import io.gossipdiscovery.model.Instance;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Remembers which parts of one member's metadata have changed lately. With it, this node can send a
+ * delta instead of all held instances.
+ */
+final class MetadataLog {
+    /** Maximum number of steps. A node that is further behind gets the whole metadata. */
+    static final int MAX_STEPS = 64;
+
+    /** Maximum number of keys in all steps. At the limit, the oldest step is forgotten. */
+    static final int MAX_KEYS = 1024;
+
+    /** The changes from a version to the next one that this node has seen. */
+    private record Step(long base, boolean isHeadChanged, Set<Instance.Key> keys) {}
+
+    /** The latest step first. */
+    private final Deque<Step> steps = new ArrayDeque<>();
+
+    /** The last result of {@link #deltaFrom}, because many members ask for the same. */
+    private Rumor.@Nullable MetadataDelta lastDelta;
+
+    void add(Rumor.Metadata before, byte[] after) {
+        Parts was = parts(before.content());
+        Parts is = parts(after);
+        steps.addFirst(new Step(before.version(), !is.hasHeadOf(was), is.changedSince(was)));
+        while (steps.size() > MAX_STEPS
+                || steps.stream().mapToInt(step -> step.keys.size()).sum() > MAX_KEYS) {
+            steps.removeLast();
+        }
+        lastDelta = null;
+    }
+
+    /** Returns the changes since a version, or null if the log does not reach back that far. */
+    Rumor.@Nullable MetadataDelta deltaFrom(long base, Rumor.Metadata latest) {
+        if (lastDelta != null && lastDelta.base() == base) {
+            return lastDelta;
+        }
+        Set<Instance.Key> keys = new TreeSet<>(HeldInstance.ORDER);
+        boolean isHeadChanged = false;
+        for (Step step : steps) {
+            keys.addAll(step.keys);
+            isHeadChanged |= step.isHeadChanged;
+            if (step.base <= base) {
+                lastDelta = parts(latest.content()).delta(latest, step.base, isHeadChanged, keys);
+                return lastDelta;
+            }
+        }
+        return null;
+    }
+
+    static Parts parts(byte[] accepted) {
+        return Objects.requireNonNull(Parts.of(accepted), "stored metadata is valid");
+    }
+}
