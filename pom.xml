@@ -93,6 +93,7 @@
         <jfreechart.version>1.5.6</jfreechart.version>
         <batik.version>1.19</batik.version>
         <archunit.version>1.5.0</archunit.version>
+        <dnsjava.version>3.7.1</dnsjava.version>
         <picocli.version>4.7.7</picocli.version>
         <!-- The last that runs on JDK 17. -->
         <error-prone.version>2.42.0</error-prone.version>
@@ -148,6 +149,11 @@
             <dependency>
                 <groupId>io.gossipdiscovery</groupId>
                 <artifactId>gossip-discovery-core</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.gossipdiscovery</groupId>
+                <artifactId>gossip-discovery-bridge</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>
@@ -576,6 +582,7 @@
                 <module>extensions/spring-boot3-cloud-bus</module>
                 <module>extensions/grpc</module>
                 <module>extensions/test</module>
+                <module>extensions/bridge</module>
                 <module>extensions/cli</module>
                 <module>testing/simulator</module>
                 <module>testing/fuzzing</module>

@@ -1,0 +1,126 @@
+package io.gossipdiscovery.bridge.internal;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.bridge.Api;
+import io.gossipdiscovery.bridge.Bridge;
+import io.gossipdiscovery.bridge.BridgeConfig;
+import io.gossipdiscovery.bridge.internal.http.Connections;
+import io.gossipdiscovery.bridge.internal.http.Gate;
+import io.gossipdiscovery.bridge.internal.http.Handler;
+import io.gossipdiscovery.bridge.internal.http.HttpConnection;
+import io.gossipdiscovery.bridge.internal.http.Refusal;
+import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
+import io.gossipdiscovery.bridge.internal.runtime.Counters;
+import io.gossipdiscovery.bridge.internal.runtime.Ports;
+import io.gossipdiscovery.model.Subscription;
+import io.netty.channel.EventLoopGroup;
+import io.netty.util.concurrent.DefaultThreadFactory;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.net.InetSocketAddress;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+
+/** Wires the parts of a bridge together, and starts and stops them. */
+public final class RunningBridge implements Bridge {
+    private static final Logger log = LoggerFactory.getLogger(RunningBridge.class);
+
+    /** Maximum time that {@link #close} waits for the event loop. */
+    private static final long CLOSE_SECONDS = 5;
+
+    private final EventLoopGroup thread;
+    private final BridgeContext context;
+    private final Security security;
+    private final Connections connections = new Connections(Connections.Limits.standard());
+    private final Map<Api, InetSocketAddress> addresses = new EnumMap<>(Api.class);
+
+    /** The watchers that the parts have added to the node. */
+    private final List<Subscription> subscriptions = new CopyOnWriteArrayList<>();
+
+    @SuppressWarnings("deprecation") // Netty 4.1 lacks the replacement
+    private RunningBridge(GossipDiscovery node, BridgeConfig config) {
+        security = new Security(config);
+        thread =
+                new io.netty.channel.nio.NioEventLoopGroup(
+                        1, new DefaultThreadFactory("gossip-bridge", true));
+        context = new BridgeContext(node, config, thread.next(), new Counters());
+    }
+
+    public static Bridge start(GossipDiscovery node, BridgeConfig config) {
+        RunningBridge bridge = new RunningBridge(node, config);
+        try {
+            bridge.open();
+            return bridge;
+        } catch (RuntimeException | Error e) {
+            bridge.close();
+            throw e;
+        }
+    }
+
+    private void open() {
+        context.config()
+                .ports()
+                .forEach((api, address) -> addresses.put(api, listen(api, address)));
+        addresses.forEach(
+                (api, address) -> log.info("The bridge serves {} at {}", api, Ports.text(address)));
+        security.start(context.loop());
+    }
+
+    private InetSocketAddress listen(Api api, InetSocketAddress address) {
+        return switch (api) {
+            case EUREKA -> serveHttp(api, address, RunningBridge::notFound);
+
+            case CONSUL -> serveHttp(api, address, RunningBridge::notFound);
+
+            case DNS -> throw new UnsupportedOperationException("dns");
+
+            case PROMETHEUS -> serveHttp(api, address, RunningBridge::notFound);
+        };
+    }
+
+    private static <T> T notFound(Object request) {
+        throw new Refusal(404, "This port serves only /prometheus.");
+    }
+
+    private InetSocketAddress serveHttp(Api api, InetSocketAddress address, Handler handler) {
+        Gate gate = security.gate(api);
+        return Ports.listen(
+                api,
+                address,
+                context.loop(),
+                channel -> {
+                    security.addTls(channel);
+                    new HttpConnection(channel, handler, gate, connections, context.counters())
+                            .start();
+                });
+    }
+
+    @Override
+    public Map<Api, InetSocketAddress> addresses() {
+        return Collections.unmodifiableMap(addresses);
+    }
+
+    @Override
+    public boolean isReady() {
+        return !context.node().diagnostics().isJoining();
+    }
+
+    @Override
+    public SortedMap<String, Long> counters() {
+        return context.counters().snapshot();
+    }
+
+    @Override
+    public void close() {
+        subscriptions.forEach(Subscription::close);
+        thread.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS)
+                .awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
+    }
+}

@@ -1,0 +1,15 @@
+package io.gossipdiscovery.bridge.internal.http;
+
+import java.util.concurrent.CompletableFuture;
+
+/** Answers the requests of one API. Runs on the bridge's event loop. */
+@FunctionalInterface
+public interface Handler {
+    /**
+     * Answers a request of a client that may read. The server cancels the future if the client
+     * closes the connection first.
+     *
+     * @throws Refusal to answer with an error
+     */
+    CompletableFuture<Response> handle(Request request);
+}

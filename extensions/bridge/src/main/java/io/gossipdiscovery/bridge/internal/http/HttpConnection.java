@@ -1,0 +1,270 @@
+package io.gossipdiscovery.bridge.internal.http;
+
+import io.gossipdiscovery.bridge.internal.access.ServicePatterns;
+import io.gossipdiscovery.bridge.internal.runtime.Counters;
+import io.gossipdiscovery.bridge.internal.runtime.Counters.Count;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.codec.TooLongFrameException;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpServerCodec;
+import io.netty.handler.codec.http.HttpServerExpectContinueHandler;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.util.ReferenceCountUtil;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * One connection of a client. It carries one request at a time. If a client sends another one
+ * before it has the answer, the connection ends after that answer, and the client must send the
+ * other again (RFC 9112 §9.3.2).
+ */
+public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
+    /** Maximum size of the body of a request. A larger one gets 413. */
+    static final int MAX_BODY_BYTES = 64 * 1024;
+
+    private static final Logger log = LoggerFactory.getLogger(HttpConnection.class);
+
+    private enum State {
+        IDLE,
+        READING,
+        ANSWERING,
+        CLOSING
+    }
+
+    private final Channel channel;
+    private final Handler handler;
+    private final Gate gate;
+    private final Connections connections;
+    private final Counters counters;
+
+    private State state = State.IDLE;
+    private @Nullable Request request;
+    private ByteArrayOutputStream body = new ByteArrayOutputStream(0);
+    private @Nullable Future<?> timeout;
+    private @Nullable Future<Response> answer;
+
+    public HttpConnection(
+            Channel channel,
+            Handler handler,
+            Gate gate,
+            Connections connections,
+            Counters counters) {
+        this.channel = channel;
+        this.handler = handler;
+        this.gate = gate;
+        this.connections = connections;
+        this.counters = counters;
+    }
+
+    /** Begins to serve the channel. Add TLS before. */
+    public void start() {
+        channel.pipeline()
+                .addLast(
+                        new FirstBytes(),
+                        new HttpServerCodec(),
+                        new HttpServerExpectContinueHandler(),
+                        this);
+        connections.opened(this);
+        closeAfter(connections.limits.requestTime());
+        channel.closeFuture().addListener(closed -> closed());
+    }
+
+    /** Starts the time and the limit of a request with its first byte. */
+    private final class FirstBytes extends ChannelInboundHandlerAdapter {
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object bytes) {
+            if (state == State.IDLE) {
+                beginRequest();
+            } else if (state != State.READING) {
+                state = State.CLOSING;
+                ReferenceCountUtil.release(bytes);
+                return;
+            }
+            context.fireChannelRead(bytes);
+        }
+    }
+
+    private void beginRequest() {
+        state = State.READING;
+        closeAfter(connections.limits.requestTime());
+        connections.requestBegan(this);
+    }
+
+    @Override
+    protected void channelRead0(ChannelHandlerContext context, HttpObject part) {
+        if (state == State.IDLE) {
+            beginRequest(); // it came in the same bytes as the one before
+        } else if (state != State.READING) {
+            state = State.CLOSING;
+            return;
+        }
+        try {
+            read(part);
+        } catch (Refusal refusal) {
+            state = State.CLOSING; // the rest of the request may still arrive
+            connections.requestEnded(this);
+            send(refusal.response(), false);
+        }
+    }
+
+    private void read(HttpObject part) {
+        if (part.decoderResult().isFailure()) {
+            throw part.decoderResult().cause() instanceof TooLongFrameException
+                    ? new Refusal(431, "The URL has more than 4 kB, or the headers more than 8 kB.")
+                    : new Refusal(400, "This is no valid HTTP request.");
+        }
+        if (part instanceof HttpRequest head) {
+            request = Request.of(head, channel);
+        }
+        if (part instanceof HttpContent content) {
+            if (body.size() + content.content().readableBytes() > MAX_BODY_BYTES) {
+                throw new Refusal(413, "The body has more than " + MAX_BODY_BYTES + " bytes.");
+            }
+            body.writeBytes(ByteBufUtil.getBytes(content.content()));
+        }
+        if (part instanceof LastHttpContent && request != null) {
+            Request complete = request;
+            byte[] bytes = body.toByteArray();
+            request = null;
+            body = new ByteArrayOutputStream(0);
+            state = State.ANSWERING;
+            connections.requestEnded(this);
+            answer(complete, bytes);
+        }
+    }
+
+    private void answer(Request complete, byte[] bytes) {
+        boolean isKept = HttpUtil.isKeepAlive(complete.head());
+        CompletableFuture<Response> response;
+        try {
+            ServicePatterns rights = gate.admit(complete);
+            connections.admitted(this);
+            cancelTimeout(); // a handler limits its own waits
+            response = handler.handle(complete.with(bytes, rights));
+        } catch (RuntimeException e) {
+            response = CompletableFuture.failedFuture(e);
+        }
+        answer = response;
+        response.whenCompleteAsync(
+                (result, error) -> {
+                    if (channel.isActive()) {
+                        send(error == null ? result : failure(error), isKept);
+                    }
+                },
+                channel.eventLoop());
+    }
+
+    private Response failure(Throwable error) {
+        Throwable cause = error instanceof CompletionException ? error.getCause() : error;
+        if (cause instanceof Refusal refusal) {
+            return refusal.response();
+        }
+        if (counters.add(Count.HTTP_ERRORS) == 1) {
+            log.error(
+                    "The bridge could not answer a request. Further cases are only counted", cause);
+        }
+        return Response.text(500, "The bridge has failed to answer. Its log has the cause.");
+    }
+
+    private void send(Response response, boolean isKept) {
+        count(response.status());
+        FullHttpResponse message =
+                new DefaultFullHttpResponse(
+                        HttpVersion.HTTP_1_1,
+                        HttpResponseStatus.valueOf(response.status()),
+                        Unpooled.wrappedBuffer(response.body()));
+        response.headers().forEach(message.headers()::set);
+        message.headers().set("Content-Length", response.body().length);
+        message.headers().set("X-Content-Type-Options", "nosniff");
+        if (response.status() == 401) {
+            message.headers().set("WWW-Authenticate", "Basic realm=\"gossip-discovery\"");
+        }
+        boolean isLast = !isKept || state == State.CLOSING;
+        message.headers().set("Connection", isLast ? "close" : "keep-alive");
+        answer = null;
+        ChannelFuture written = channel.writeAndFlush(message);
+        if (!written.isDone()) {
+            closeAfter(connections.limits.answerTime());
+            connections.answerWaits(this, response.body().length);
+        }
+        written.addListener(done -> sent(done.isSuccess() && !isLast));
+    }
+
+    private void sent(boolean isKept) {
+        connections.answerSent(this);
+        if (isKept && state == State.ANSWERING) {
+            state = State.IDLE;
+            closeAfter(connections.limits.idleTime());
+        } else {
+            channel.close();
+        }
+    }
+
+    private void count(int status) {
+        counters.add(Count.HTTP_REQUESTS);
+        if (status == 401 || status == 403) {
+            counters.add(Count.HTTP_DENIED);
+        } else if (status >= 400 && status < 500 && status != 404 || status == 501) {
+            counters.add(Count.HTTP_INVALID);
+        }
+    }
+
+    private void closeAfter(Duration time) {
+        cancelTimeout();
+        Runnable close = state == State.IDLE ? channel::close : this::drop;
+        timeout = channel.eventLoop().schedule(close, time.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    private void cancelTimeout() {
+        if (timeout != null) {
+            timeout.cancel(false);
+        }
+    }
+
+    /** Closes the connection because of a limit. */
+    void drop() {
+        state = State.CLOSING;
+        counters.add(Count.HTTP_DROPPED);
+        channel.close();
+    }
+
+    private void closed() {
+        state = State.CLOSING;
+        cancelTimeout();
+        connections.closed(this);
+        if (answer != null) {
+            answer.cancel(false);
+        }
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        if (!(cause instanceof IOException)) { // such as bytes that are not TLS
+            counters.add(Count.HTTP_INVALID);
+        }
+        channel.close();
+    }
+}

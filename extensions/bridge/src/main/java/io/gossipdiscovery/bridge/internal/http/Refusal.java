@@ -1,0 +1,22 @@
+package io.gossipdiscovery.bridge.internal.http;
+
+/** Ends a request with an error status, and with the reason as its body. */
+public final class Refusal extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private final int status;
+
+    public Refusal(int status, String reason) {
+        super(reason, null, false, false);
+        this.status = status;
+    }
+
+    /** Returns the answer of a bridge that does not know the services yet. */
+    public static Refusal notReady() {
+        return new Refusal(503, "This bridge has just started and does not know the services yet.");
+    }
+
+    public Response response() {
+        return Response.text(status, String.valueOf(getMessage()));
+    }
+}

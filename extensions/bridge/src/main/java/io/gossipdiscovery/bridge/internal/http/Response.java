@@ -1,0 +1,31 @@
+package io.gossipdiscovery.bridge.internal.http;
+
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** An answer. Several requests can share one, if nobody changes the body. */
+public record Response(int status, Map<String, String> headers, byte[] body) {
+    public static Response empty(int status) {
+        return new Response(status, Map.of(), new byte[0]);
+    }
+
+    public static Response text(int status, String sentence) {
+        byte[] body = (sentence + "\n").getBytes(StandardCharsets.UTF_8);
+        return new Response(status, Map.of("Content-Type", "text/plain; charset=utf-8"), body);
+    }
+
+    public static Response ok(String contentType, byte[] body) {
+        return new Response(200, Map.of("Content-Type", contentType), body);
+    }
+
+    public static Response json(String json) {
+        return ok("application/json", json.getBytes(StandardCharsets.UTF_8));
+    }
+
+    public Response withHeader(String name, String value) {
+        Map<String, String> all = new LinkedHashMap<>(headers);
+        all.put(name, value);
+        return new Response(status, all, body);
+    }
+}
