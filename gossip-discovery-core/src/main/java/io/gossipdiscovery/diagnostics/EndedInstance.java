@@ -12,7 +12,7 @@ import java.time.Instant;
 /**
  * An instance that no longer runs, as one node remembers it. Immutable.
  *
- * @param node the node that ran the instance. Another process may have its address now
+ * @param node the node that ran or held the instance. Another process may have its address now
  * @param instance what that node last announced
  * @param cause how the instance ended
  * @param at when it ended, or when the remembering node learned of that
@@ -36,7 +36,10 @@ public record EndedInstance(
 
     /** How an instance ended. Later versions may add causes. */
     public enum Cause {
-        /** The application removed the instance, and its node kept running. */
+        /**
+         * The application removed the instance, and its node kept running. Also the end of a held
+         * instance, whether it stopped or crashed.
+         */
         DEREGISTERED,
         /** The node left the cluster in an orderly way. */
         LEFT,
@@ -44,7 +47,10 @@ public record EndedInstance(
         DIED,
         /** A new process took the node's address before its end was noticed, as after a crash. */
         REPLACED,
-        /** The node disappeared while the remembering node did not run. */
+        /**
+         * The node disappeared while the remembering node did not run. Or it held the instance and
+         * ended, and no other took it over.
+         */
         UNKNOWN
     }
 }

@@ -54,6 +54,7 @@ class OnePlaceDecidesTest {
                         "Drain", // looks for a replacement that is starting
                         "EndedInstances", // records whether an instance was ever UP
                         "GossipMeters",
+                        "HeldCatalog",
                         "MemberCatalog",
                         "MemberHistory",
                         "MemberState",

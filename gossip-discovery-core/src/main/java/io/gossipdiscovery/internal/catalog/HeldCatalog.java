@@ -167,6 +167,25 @@ final class HeldCatalog {
                 .toList();
     }
 
+    /** Returns the entries whose keys another catalog does not list. */
+    List<CatalogEntry> missingIn(HeldCatalog other) {
+        List<CatalogEntry> missing = new ArrayList<>();
+        entries.forEach(
+                (service, list) -> {
+                    if (list != other.entries.get(service)) {
+                        list.stream()
+                                .filter(it -> !other.lists(it.instance().key()))
+                                .forEach(missing::add);
+                    }
+                });
+        return missing;
+    }
+
+    private boolean lists(Instance.Key key) {
+        List<Copy> all = copies.get(key);
+        return all != null && !all.get(0).held.isWithdrawn();
+    }
+
     Map<String, List<CatalogEntry>> entries() {
         return Collections.unmodifiableMap(entries);
     }

@@ -193,6 +193,11 @@ public final class MemberCatalog implements Catalog {
         return with(own, held.withoutOrphans(end), lost);
     }
 
+    /** Returns the held instances that another catalog does not have. */
+    public List<CatalogEntry> heldMissingIn(MemberCatalog other) {
+        return held == other.held ? List.of() : held.missingIn(other.held);
+    }
+
     /** Returns the best copy or withdrawal of a node other than {@code self}, or null. */
     @Nullable HeldInstance heldByOthers(Instance.Key key, NodeId self) {
         return held.ofOthers(key, self);

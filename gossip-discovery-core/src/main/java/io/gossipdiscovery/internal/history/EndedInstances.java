@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.history;
 
+import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.diagnostics.EndedInstance;
 import io.gossipdiscovery.diagnostics.EndedInstance.Cause;
 import io.gossipdiscovery.diagnostics.Explanation.Status;
@@ -96,6 +97,15 @@ final class EndedInstances {
             stopped(last != null && after.metadata().isEmpty() ? last : after, after, status, now);
         }
         forget(address);
+    }
+
+    /** Records that held instances have left the catalog, and that others have come. */
+    void heldChanged(List<CatalogEntry> gone, List<CatalogEntry> added, Instant now) {
+        remove(identities(added.stream().map(CatalogEntry::instance).toList()));
+        for (CatalogEntry it : gone.subList(0, Math.min(gone.size(), MAX_INSTANCES))) {
+            Cause cause = it.isOrphan() ? Cause.UNKNOWN : Cause.DEREGISTERED;
+            end(it.node(), List.of(it.instance()), cause, now, null);
+        }
     }
 
     private void forget(Address address) {

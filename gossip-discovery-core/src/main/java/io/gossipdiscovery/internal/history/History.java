@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.history;
 
+import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.diagnostics.EndedInstance;
 import io.gossipdiscovery.diagnostics.Explanation;
 import io.gossipdiscovery.diagnostics.Explanation.Agreement;
@@ -7,6 +8,7 @@ import io.gossipdiscovery.diagnostics.Explanation.Step;
 import io.gossipdiscovery.diagnostics.HistoryEntry;
 import io.gossipdiscovery.diagnostics.HistoryEntry.Kind;
 import io.gossipdiscovery.diagnostics.NodeActivity;
+import io.gossipdiscovery.internal.catalog.MemberCatalog;
 import io.gossipdiscovery.internal.swim.message.Rejection;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult;
@@ -109,6 +111,17 @@ public final class History implements SwimListener {
     /** Returns the instances that ended in the last hour, the oldest first. */
     public synchronized List<EndedInstance> endedInstances() {
         return ended.list(now());
+    }
+
+    /** Records the held instances that have ended. They have no member whose end would tell. */
+    public void catalogChanged(MemberCatalog before, MemberCatalog after) {
+        List<CatalogEntry> gone = before.heldMissingIn(after);
+        List<CatalogEntry> added = after.heldMissingIn(before);
+        if (!gone.isEmpty() || !added.isEmpty()) {
+            synchronized (this) {
+                ended.heldChanged(gone, added, now());
+            }
+        }
     }
 
     public synchronized void add(HistoryEntry event) {

@@ -125,6 +125,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
                         CLOCK,
                         eventLoop.counters()::bytes,
                         new HistoryLog(log, threads::log));
+        view.recordWith(history::catalogChanged);
         warnings = new Warnings(view, threads, !seeds.answers().isEmpty());
         peerSearch = new PeerSearch(config, seeds, view, threads, keyWarnings);
         supervisor = new Supervisor(newEngine(self, eventLoop, transport), this);

@@ -22,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -39,6 +40,7 @@ public final class NodeState implements SwimListener {
     private final AtomicReference<MemberCatalog> catalog =
             new AtomicReference<>(MemberCatalog.EMPTY);
     private final LostInstanceCheck lostCheck;
+    private volatile BiConsumer<MemberCatalog, MemberCatalog> recorder = (before, after) -> {};
     private volatile int peers;
     private volatile int localHealth;
     private volatile boolean isIsolated;
@@ -53,6 +55,11 @@ public final class NodeState implements SwimListener {
         lostCheck =
                 new LostInstanceCheck(
                         network::accepts, threads.checks(), threads.background(), System::nanoTime);
+    }
+
+    /** Sets who is told of each catalog, and of the one before it. Must return at once. */
+    void recordWith(BiConsumer<MemberCatalog, MemberCatalog> recorder) {
+        this.recorder = recorder;
     }
 
     public NodeId self() {
@@ -116,6 +123,7 @@ public final class NodeState implements SwimListener {
             before = currentCatalog();
             after = before.next(members, latest);
         } while (!catalog.compareAndSet(before, after));
+        recorder.accept(before, after);
         members = latest;
         peers = swim.peers();
         after.lostSince(before).forEach(this::check);
@@ -126,7 +134,8 @@ public final class NodeState implements SwimListener {
     private void dropOrphansLater(MemberCatalog.HolderEnd end) {
         Runnable drop =
                 () -> {
-                    catalog.updateAndGet(current -> current.withoutOrphans(end));
+                    MemberCatalog before = catalog.getAndUpdate(it -> it.withoutOrphans(end));
+                    recorder.accept(before, before.withoutOrphans(end));
                     changed();
                 };
         background.schedule(drop, MemberCatalog.ORPHAN_TIME.toNanos(), TimeUnit.NANOSECONDS);

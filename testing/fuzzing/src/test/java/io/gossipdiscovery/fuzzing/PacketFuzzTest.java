@@ -8,6 +8,7 @@ import io.gossipdiscovery.internal.swim.message.InvalidPacketException;
 import io.gossipdiscovery.internal.swim.message.Packet;
 import io.gossipdiscovery.internal.swim.message.PacketReader;
 import io.gossipdiscovery.internal.swim.message.Rumor;
+import io.gossipdiscovery.internal.swim.message.RumorCodec;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 
 import org.jspecify.annotations.Nullable;
@@ -59,12 +60,12 @@ class PacketFuzzTest {
     private static boolean areEqual(List<Rumor> some, List<Rumor> others) {
         boolean areEqual = some.size() == others.size();
         for (int i = 0; areEqual && i < some.size(); i++) {
+            // Records compare arrays by identity.
             areEqual =
-                    some.get(i) instanceof Rumor.Metadata a
-                                    && others.get(i) instanceof Rumor.Metadata b
-                            ? a.about().equals(b.about())
-                                    && a.version() == b.version()
-                                    && Arrays.equals(a.content(), b.content())
+                    some.get(i) instanceof Rumor.MetadataRumor
+                            ? Arrays.equals(
+                                    RumorCodec.encode(some.get(i)),
+                                    RumorCodec.encode(others.get(i)))
                             : some.get(i).equals(others.get(i));
         }
         return areEqual;

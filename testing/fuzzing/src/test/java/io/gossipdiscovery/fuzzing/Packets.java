@@ -11,6 +11,8 @@ import io.gossipdiscovery.internal.swim.message.RumorCodec;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.FailureEvidence;
+import io.gossipdiscovery.model.HeldInstance;
+import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
@@ -87,7 +89,14 @@ final class Packets {
                         new Rumor.Dead(OTHER, 1, PEER, 0, FailureEvidence.CONNECTION_REFUSED, SELF),
                         new Rumor.Left(OTHER, 1, 0),
                         new Rumor.Metadata(PEER, 1, MetadataCodec.encode(metadata())),
-                        new Rumor.MetadataVersion(OTHER, 1));
+                        new Rumor.MetadataVersion(OTHER, 1),
+                        new Rumor.MetadataDelta(
+                                PEER,
+                                1,
+                                2,
+                                0,
+                                new byte[0],
+                                List.of(new byte[] {2, 'd', 'b', 1, '1'})));
         return Stream.concat(
                 messages.stream()
                         .map(message -> write(PEER, SELF.generation(), message, List.of())),
@@ -106,7 +115,11 @@ final class Packets {
                 Instance.of("orders", "1", "10.0.0.2", 8080)
                         .withVersion("1.0")
                         .withMetadata(Map.of("k", "v"));
-        return new NodeMetadata(1, new TreeMap<>(Map.of("zone", "a")), List.of(instance));
+        var held =
+                new HeldInstance(
+                        Instance.of("db", "1", "10.0.0.3", 5432), Holding.BESIDE, 1, false);
+        return new NodeMetadata(
+                1, new TreeMap<>(Map.of("zone", "a")), List.of(instance), List.of(held));
     }
 
     static byte[] write(NodeId sender, long targetGeneration, Message message, List<Rumor> rumors) {

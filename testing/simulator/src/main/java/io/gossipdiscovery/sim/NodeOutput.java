@@ -63,7 +63,12 @@ final class NodeOutput implements Outbox, SwimListener {
     /** Returns the catalog, which follows the members as that of a real node does. */
     Catalog catalog() {
         List<Member> latest = node.members();
-        catalog = catalog.next(listed, latest);
+        MemberCatalog before = catalog;
+        catalog = before.next(listed, latest);
+        for (MemberCatalog.HolderEnd end : catalog.holderEndsSince(before)) {
+            long nanos = MemberCatalog.ORPHAN_TIME.toNanos();
+            world.loop().in(nanos, () -> catalog = catalog.withoutOrphans(end));
+        }
         listed = latest;
         return catalog;
     }

@@ -6,6 +6,7 @@ import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.runtime.Outbox;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
@@ -39,6 +40,9 @@ public interface Protocol {
     void setSeeds(long nowNanos, List<Address> seeds);
 
     void setInstances(long nowNanos, List<Instance> instances);
+
+    /** Replaces the instances that the node holds for others. A protocol may ignore this. */
+    default void setHeld(long nowNanos, List<HeldInstance> held) {}
 
     /** Leaves the cluster. {@link SwimListener#leaveCompleted} ends the process. */
     void leave(long nowNanos);

@@ -1,6 +1,7 @@
 package io.gossipdiscovery.sim;
 
 import io.gossipdiscovery.internal.swim.message.Message;
+import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.sim.network.SimNetwork;
 import io.gossipdiscovery.sim.runtime.SimFailure;
@@ -154,6 +155,12 @@ public final class SimCluster {
     public void setInstances(int node, List<Instance> instances) {
         world.trace().note(node, "instances", instances.size());
         command(node, "change its instances", (it, now) -> it.setInstances(now, instances));
+    }
+
+    /** Replaces the instances that a node holds for others. */
+    public void setHeld(int node, List<HeldInstance> held) {
+        world.trace().note(node, "holds", held.size());
+        command(node, "hold instances", (it, now) -> it.setHeld(now, held));
     }
 
     /** Lets a node check another one now. */

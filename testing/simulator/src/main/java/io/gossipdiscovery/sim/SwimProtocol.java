@@ -9,6 +9,7 @@ import io.gossipdiscovery.internal.swim.runtime.Outbox;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.internal.swim.runtime.TcpOutcome;
 import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
@@ -23,6 +24,8 @@ public class SwimProtocol implements Protocol {
     private static final long LEAVE_WAIT_NANOS = 2_750_000_000L;
 
     private final Swim swim;
+    private List<Instance> instances = List.of();
+    private List<HeldInstance> held = List.of();
 
     public SwimProtocol(
             NodeId self,
@@ -56,7 +59,14 @@ public class SwimProtocol implements Protocol {
 
     @Override
     public void setInstances(long nowNanos, List<Instance> instances) {
-        swim.setInstances(nowNanos, instances);
+        swim.setInstances(nowNanos, instances, held);
+        this.instances = instances;
+    }
+
+    @Override
+    public void setHeld(long nowNanos, List<HeldInstance> held) {
+        swim.setInstances(nowNanos, instances, held);
+        this.held = held;
     }
 
     @Override

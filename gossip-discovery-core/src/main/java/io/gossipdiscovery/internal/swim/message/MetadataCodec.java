@@ -16,7 +16,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -271,7 +271,7 @@ public final class MetadataCodec {
         /** Returns the keys of the held instances that are new, changed or gone. */
         public Set<Instance.Key> changedSince(Parts earlier) {
             Set<Instance.Key> changed = new TreeSet<>(HeldInstance.ORDER);
-            Map<Instance.Key, ByteBuffer> gone = new HashMap<>(earlier.held);
+            Map<Instance.Key, ByteBuffer> gone = new LinkedHashMap<>(earlier.held);
             held.forEach(
                     (key, part) -> {
                         if (!part.equals(gone.remove(key))) {

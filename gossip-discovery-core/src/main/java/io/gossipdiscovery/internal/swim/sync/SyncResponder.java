@@ -17,7 +17,7 @@ import io.gossipdiscovery.model.NodeId;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -187,7 +187,7 @@ final class SyncResponder {
         List<byte[]> byUdp = new ArrayList<>();
         List<byte[]> byTcp = new ArrayList<>();
         long left = BYTES_PER_SECOND;
-        Set<NodeId> answered = new HashSet<>();
+        Set<NodeId> answered = new LinkedHashSet<>();
         for (int i = 0; i < request.owners().size(); i++) {
             NodeId id = request.owners().get(i);
             MemberState owner = members.get(id.address());

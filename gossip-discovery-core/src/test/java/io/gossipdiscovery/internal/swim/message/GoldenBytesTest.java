@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.diagnostics.EndedInstance;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.FailureEvidence;
+import io.gossipdiscovery.model.HeldInstance;
+import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.MemberStatus;
@@ -157,6 +159,33 @@ class GoldenBytesTest {
                                 + "01"
                                 + "016b"
                                 + "0176");
+    }
+
+    @Test
+    void heldInstancesAndTheirChanges() {
+        String node = "040a0000011f0a0102030405060708";
+        var held = new HeldInstance(Instance.of("s", "i", "h", 8080), Holding.ELSEWHERE, 200, true);
+        assertThat(
+                        hex(
+                                MetadataCodec.encode(
+                                        new NodeMetadata(
+                                                1, new TreeMap<>(), List.of(), List.of(held)))))
+                .isEqualTo(
+                        "01010000"
+                                + "01"
+                                + "10"
+                                + "0173016901681f9000000000"
+                                + "01"
+                                + "c801"
+                                + "01");
+        Rumor delta =
+                new Rumor.MetadataDelta(
+                        NODE, 4, 5, 9, new byte[] {7}, List.of(new byte[] {1, 's', 1, 'i'}));
+        assertThat(hex(RumorCodec.encode(delta)))
+                .isEqualTo(
+                        "0721" + node + "0405" + "0000000000000009" + "0107" + "01" + "0401730169");
+        assertThat(body(packet(new Message.MetadataRequest(List.of(NODE), List.of(4L)))))
+                .isEqualTo("01" + node + "0104");
     }
 
     @Test

@@ -236,14 +236,14 @@ class SyncTest {
         assertThat(node.sentRumors(Rumor.StatusRumor.class))
                 .extracting(Rumor::about)
                 .containsAll(neighbours);
-        // The metadata of a bucket may fill half a TCP packet. That is enough for two members.
+        // The metadata of a bucket may fill half a TCP packet. That is enough for four members.
         assertThat(node.sentRumors(Rumor.Metadata.class))
                 .extracting(Rumor::about)
                 .filteredOn(neighbours::contains)
-                .isEqualTo(neighbours.subList(0, 2));
+                .isEqualTo(neighbours.subList(0, 4));
         assertThat(node.sentRumors(Rumor.MetadataVersion.class))
                 .extracting(Rumor::about)
-                .isEqualTo(neighbours.subList(2, 5));
+                .isEqualTo(neighbours.subList(4, 5));
     }
 
     @Test

@@ -35,8 +35,9 @@ final class PacketText {
     }
 
     private static String text(Rumor rumor) {
-        return rumor instanceof Rumor.Metadata metadata
-                ? "Metadata[about=" + metadata.about() + ", version=" + metadata.version() + "]"
+        return rumor instanceof Rumor.MetadataRumor it
+                ? "%s[about=%s, version=%d]"
+                        .formatted(it.getClass().getSimpleName(), it.about(), it.version())
                 : rumor.toString();
     }
 }

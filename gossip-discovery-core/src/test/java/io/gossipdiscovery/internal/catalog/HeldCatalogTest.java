@@ -1,0 +1,280 @@
+package io.gossipdiscovery.internal.catalog;
+
+import static io.gossipdiscovery.model.Holding.BESIDE;
+import static io.gossipdiscovery.model.Holding.ELSEWHERE;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.internal.common.Limits;
+import io.gossipdiscovery.internal.swim.TestNode;
+import io.gossipdiscovery.internal.swim.message.MetadataCodec;
+import io.gossipdiscovery.model.HeldInstance;
+import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.model.NodeMetadata;
+import io.gossipdiscovery.routing.CallHistory;
+import io.gossipdiscovery.routing.ConnectionFailure;
+import io.gossipdiscovery.routing.Router;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+
+class HeldCatalogTest {
+    private static final NodeId A = TestNode.nodeId(1, 1);
+    private static final NodeId B = TestNode.nodeId(2, 1);
+    private static final Instance DB = Instance.of("db", "db-1", "10.9.0.1", 5432);
+    private static final Instance DOWN = DB.withStatus(InstanceStatus.DOWN);
+
+    private final Map<Object, Member> members = new LinkedHashMap<>();
+    private final Claims claims = new Claims(MetadataCodec::size);
+    private MemberCatalog catalog = MemberCatalog.EMPTY;
+
+    @Test
+    void twoCopiesAreListedOnceAndTheHigherClaimWins() {
+        set(holder(A, copy(DB, 1)));
+        set(holder(B, copy(DB, 1)));
+        assertThat(catalog.all("DB")).extracting(CatalogEntry::node).containsExactly(A);
+
+        set(holder(B, copy(DOWN, 2)));
+        assertThat(listed()).containsExactly(DOWN);
+
+        set(holder(A, withdrawal(3)));
+        assertThat(catalog.services()).isEmpty();
+    }
+
+    @Test
+    void theCatalogDoesNotDependOnTheOrderInWhichHoldersChange() {
+        Random random = new Random(1);
+        for (int round = 0; round < 500; round++) {
+            List<Member> last = new ArrayList<>();
+            List<Member> earlier = new ArrayList<>();
+            for (int node = 1; node <= 4; node++) {
+                earlier.add(randomHolder(TestNode.nodeId(node, 1), random));
+                last.add(randomHolder(TestNode.nodeId(node, 1), random));
+            }
+            List<CatalogEntry> expected = MemberCatalog.of(last).all("db");
+            Collections.shuffle(earlier, random);
+            Collections.shuffle(last, random);
+            earlier.forEach(this::set);
+            last.forEach(this::set);
+            assertThat(catalog.all("db")).as("round %d", round).isEqualTo(expected);
+        }
+    }
+
+    private static Member randomHolder(NodeId id, Random random) {
+        Holding holding = random.nextBoolean() ? BESIDE : ELSEWHERE;
+        var held =
+                new HeldInstance(
+                        random.nextBoolean() ? DB : DOWN,
+                        holding,
+                        1 + random.nextInt(2),
+                        random.nextInt(4) == 0);
+        Member member = random.nextInt(4) == 0 ? holder(id) : holder(id, held);
+        return with(member, random.nextBoolean() ? MemberStatus.ALIVE : MemberStatus.SUSPECT);
+    }
+
+    @Test
+    void aMembersOwnInstanceHidesAHeldOneWithItsIdOrAddress() {
+        set(holder(A, copy(DB.withHost("evil"), 9), copy(DB.withId("twin"), 9)));
+        set(holder(B).withMetadata(new NodeMetadata(1, new TreeMap<>(), List.of(DB))));
+
+        assertThat(catalog.all("db"))
+                .containsExactly(new CatalogEntry(B, MemberStatus.ALIVE, false, DB));
+    }
+
+    @Test
+    void onlyAnInstanceBesideASuspectNodeIsAvoided() {
+        Instance remote = DB.withId("db-2").withHost("10.9.0.2");
+        set(
+                with(
+                        holder(A, new HeldInstance(DB, BESIDE, 1, false), copy(remote, 1)),
+                        MemberStatus.SUSPECT));
+
+        assertThat(Router.create().route(catalog, "db", 0).instances()).containsExactly(remote);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"DEAD", "LEFT"})
+    void instancesOutliveTheirHolderUntilTheirTimeEnds(MemberStatus end) {
+        MemberCatalog before = set(holder(A, copy(DB, 1)));
+        set(with(holder(A, copy(DB, 1)), end));
+        assertThat(Router.create().route(catalog, "db", 0).isFallback()).isFalse();
+        assertThat(catalog.all("db")).singleElement().matches(CatalogEntry::isOrphan);
+
+        MemberCatalog later = catalog.withoutOrphans(catalog.holderEndsSince(before).get(0));
+
+        assertThat(later.services()).isEmpty();
+        assertThat(catalog.heldMissingIn(later)).hasSize(1);
+    }
+
+    @Test
+    void instancesOutliveARestartOfTheirHolder() {
+        NodeId restarted = new NodeId(A.address(), 2);
+        set(holder(A, copy(DB, 5)));
+        set(holder(restarted));
+        assertThat(listed()).containsExactly(DB);
+
+        set(holder(restarted, copy(DOWN, 1)));
+        assertThat(listed()).containsExactly(DOWN);
+
+        set(holder(restarted));
+        assertThat(listed()).as("the orphan does not return").isEmpty();
+    }
+
+    @Test
+    void aWithdrawnInstanceDoesNotBecomeAnOrphan() {
+        set(holder(A, copy(DB, 1)));
+        set(holder(B, withdrawal(2)));
+        set(with(holder(A, copy(DB, 1)), MemberStatus.DEAD));
+        set(with(holder(B, withdrawal(2)), MemberStatus.DEAD));
+
+        assertThat(listed()).isEmpty();
+    }
+
+    @Test
+    void theTimeOfAnEarlierDeathDoesNotEndTheOrphansOfALaterOne() {
+        Member holder = holder(A, copy(DB, 1));
+        MemberCatalog before = set(holder);
+        MemberCatalog.HolderEnd first =
+                set(with(holder, MemberStatus.DEAD)).holderEndsSince(before).get(0);
+        set(holder);
+        assertThat(catalog.all("db")).noneMatch(CatalogEntry::isOrphan);
+        set(with(holder, MemberStatus.DEAD));
+
+        assertThat(catalog.withoutOrphans(first).all("db")).hasSize(1);
+    }
+
+    @Test
+    void aChangeOfOneServiceKeepsTheListOfAnother() {
+        Instance mail = Instance.of("mail", "m", "10.9.0.3", 25);
+        List<CatalogEntry> before = set(holder(A, copy(DB, 1), copy(mail, 1))).all("mail");
+
+        assertThat(set(holder(A, copy(DOWN, 2), copy(mail, 1))).all("mail")).isSameAs(before);
+    }
+
+    @Test
+    void anEjectionOutlastsAChangeOfTheHolderButNotANewRegistration() {
+        CallHistory history = new CallHistory(Duration.ofSeconds(10));
+        Router router = Router.create().withCallHistory(history);
+        history.failed(set(holder(B, copy(DB, 1))).all("db").get(0), ConnectionFailure.REFUSED, 0);
+
+        assertThat(router.route(set(holder(A, copy(DB, 1))), "db", 1).isFallback()).isTrue();
+        assertThat(router.route(set(holder(A, copy(DB, 3))), "db", 2).isFallback()).isFalse();
+    }
+
+    @Test
+    void aNodeRaisesTheClaimOnlyToChangeTheInstance() {
+        set(holder(B, copy(DB, 4)));
+
+        claims.hold(DB, ELSEWHERE, catalog, A);
+        assertThat(claims.announced()).containsExactly(copy(DB, 4));
+        assertThat(claims.hold(DB, ELSEWHERE, catalog, A)).isFalse();
+
+        claims.hold(DOWN, ELSEWHERE, catalog, A);
+        assertThat(claims.hold(DOWN, ELSEWHERE, catalog, A)).isFalse();
+        assertThat(claims.announced()).containsExactly(copy(DOWN, 5));
+
+        claims.withdraw(DB.key(), catalog, A, 0);
+        claims.hold(DB, ELSEWHERE, catalog, A);
+        assertThat(claims.announced()).containsExactly(copy(DB, 7));
+    }
+
+    @Test
+    void aNodeDropsItsCopyWhenItSeesAHigherClaim() {
+        claims.hold(DB, ELSEWHERE, catalog, A);
+        assertThat(claims.dropOutdated(set(holder(B, copy(DB, 1))), A)).isFalse();
+
+        assertThat(claims.dropOutdated(set(holder(B, withdrawal(2))), A)).isTrue();
+        assertThat(claims.announced()).isEmpty();
+    }
+
+    @Test
+    void aWithdrawalLastsAsLongAsAnOrphan() {
+        claims.withdraw(DB.key(), set(holder(B, copy(DB, 1))), A, 0);
+
+        claims.expire(MemberCatalog.ORPHAN_TIME.toNanos() - 1);
+        assertThat(claims.announced()).containsExactly(withdrawal(2));
+        claims.expire(MemberCatalog.ORPHAN_TIME.toNanos());
+        assertThat(claims.announced()).isEmpty();
+    }
+
+    @Test
+    void whatANodeMayHoldFitsItsMetadataBesideTheLargestOwnInstances() {
+        Instance large = DB.withMetadata(Map.of("text", "x".repeat(1000)));
+        assertThatThrownBy(
+                        () -> {
+                            for (int i = 0; ; i++) {
+                                claims.hold(DB.withId("gone-" + i), ELSEWHERE, catalog, A);
+                                claims.withdraw(DB.withId("gone-" + i).key(), catalog, A, 0);
+                                claims.hold(large.withId("db-" + i), ELSEWHERE, catalog, A);
+                            }
+                        })
+                .hasMessageContaining("bytes, more than the limit of " + Limits.HELD_BYTES);
+        List<Instance> own = Collections.nCopies(63, large);
+
+        byte[] content =
+                MetadataCodec.encode(new NodeMetadata(1, new TreeMap<>(), own, claims.announced()));
+
+        assertThat(content.length).isGreaterThan(Limits.NODE_METADATA_BYTES - 3000);
+        assertThat(MetadataCodec.decode(1, content, reason -> {}).held())
+                .isEqualTo(claims.announced());
+    }
+
+    @Test
+    void aFullNodeCanStillChangeAndWithdraw() {
+        for (int i = 0; i < Limits.HELD_INSTANCES; i++) {
+            claims.hold(DB.withId("db-" + i), ELSEWHERE, catalog, A);
+        }
+        assertThatThrownBy(() -> claims.hold(DB.withId("more"), ELSEWHERE, catalog, A))
+                .hasMessageContaining("limit of 2048");
+
+        assertThat(claims.hold(DOWN, ELSEWHERE, catalog, A)).isTrue();
+        assertThat(claims.withdraw(DB.key(), catalog, A, 0)).isTrue();
+        assertThat(claims.hold(DB.withId("more"), ELSEWHERE, catalog, A)).isTrue();
+    }
+
+    private MemberCatalog set(Member member) {
+        List<Member> before = List.copyOf(members.values());
+        members.put(member.id().address(), member);
+        catalog = catalog.next(before, List.copyOf(members.values()));
+        return catalog;
+    }
+
+    private List<Instance> listed() {
+        return catalog.all("db").stream().map(CatalogEntry::instance).toList();
+    }
+
+    private static HeldInstance copy(Instance instance, long claim) {
+        return new HeldInstance(instance, ELSEWHERE, claim, false);
+    }
+
+    private static HeldInstance withdrawal(long claim) {
+        return new HeldInstance(DB, ELSEWHERE, claim, true);
+    }
+
+    private static Member holder(NodeId id, HeldInstance... held) {
+        var metadata = new NodeMetadata(1, new TreeMap<>(), List.of(), List.of(held));
+        return new Member(id, MemberStatus.ALIVE, 1, Optional.of(metadata));
+    }
+
+    private static Member with(Member member, MemberStatus status) {
+        return new Member(member.id(), status, 1, member.metadata());
+    }
+}

@@ -1,0 +1,97 @@
+package io.gossipdiscovery.internal.catalog;
+
+import static io.gossipdiscovery.internal.node.Nodes.awaitAllKnown;
+import static io.gossipdiscovery.internal.node.Nodes.awaitListed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.NodeReader;
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.diagnostics.EndedInstance;
+import io.gossipdiscovery.internal.node.Nodes;
+import io.gossipdiscovery.internal.transport.Await;
+import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.Instance;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+
+/** Held instances on real nodes. */
+class HeldInstancesTest {
+    private static final Instance DB = Instance.of("db", "db-1", "127.0.0.9", 5432);
+
+    @RegisterExtension final Nodes nodes = new Nodes();
+
+    private final GossipDiscovery holder = start(config());
+    private final GossipDiscovery other = start(withHolderAsSeed());
+
+    @Test
+    void anInstanceOutlivesItsHolderAndIsNotDrainedWithIt() {
+        holder.held().hold(DB, Holding.ELSEWHERE);
+        awaitListed(other, "db", "db-1");
+
+        holder.drain(Duration.ofSeconds(30)).join();
+        holder.leave(Duration.ofSeconds(30)).join();
+
+        Await.until(
+                "it is an orphan",
+                () -> other.catalog().all("db").stream().anyMatch(CatalogEntry::isOrphan));
+        assertThat(other.route("db").instances()).containsExactly(DB);
+        assertThat(other.diagnostics().endedInstances()).isEmpty();
+        assertThatIllegalStateException().isThrownBy(() -> holder.held().hold(DB, Holding.BESIDE));
+    }
+
+    @Test
+    void anotherNodeWithdrawsAnInstanceAndItsHolderDropsIt() {
+        holder.held().hold(DB, Holding.ELSEWHERE);
+        awaitListed(other, "db", "db-1");
+
+        other.held().withdraw(DB.key());
+
+        Await.until("the holder has dropped it", () -> holder.held().all().isEmpty());
+        awaitListed(holder, "db");
+        Await.until("the end is recorded", () -> !holder.diagnostics().endedInstances().isEmpty());
+        assertThat(holder.diagnostics().endedInstances())
+                .extracting(EndedInstance::instance)
+                .containsExactly(DB);
+
+        holder.held().hold(DB, Holding.ELSEWHERE);
+
+        awaitListed(other, "db", "db-1");
+        Await.until("it runs again", () -> holder.diagnostics().endedInstances().isEmpty());
+    }
+
+    @Test
+    void aNewNodeAndAReaderGetAllThatANodeCanHold() throws IOException {
+        for (int i = 0; i < 2048; i++) {
+            holder.held()
+                    .hold(
+                            DB.withId("db-" + i).withMetadata(Map.of("k", "v".repeat(180))),
+                            Holding.ELSEWHERE);
+        }
+        awaitAllKnown(holder, other);
+        GossipDiscovery late = start(withHolderAsSeed());
+
+        Await.until("it has all", () -> late.catalog().all("db").size() == 2048);
+        assertThat(new NodeReader(withHolderAsSeed()).catalog().all("db")).hasSize(2048);
+    }
+
+    private GossipDiscovery start(GossipConfig config) {
+        return nodes.add(GossipDiscovery.start(config));
+    }
+
+    private GossipConfig withHolderAsSeed() {
+        return config().seeds(holder.self().address().toString());
+    }
+
+    private static GossipConfig config() {
+        return GossipConfig.local().cluster("held").bind("127.0.0.1", 0);
+    }
+}

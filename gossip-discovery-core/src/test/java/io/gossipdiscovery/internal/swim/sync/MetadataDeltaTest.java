@@ -1,0 +1,183 @@
+package io.gossipdiscovery.internal.swim.sync;
+
+import static io.gossipdiscovery.internal.swim.TestNode.SELF;
+import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossipdiscovery.internal.swim.TestNode;
+import io.gossipdiscovery.internal.swim.message.Message;
+import io.gossipdiscovery.internal.swim.message.MetadataCodec;
+import io.gossipdiscovery.internal.swim.message.MetadataCodec.Parts;
+import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.Rumor;
+import io.gossipdiscovery.model.HeldInstance;
+import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.model.NodeMetadata;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/** A delta has the effect of the whole metadata, or none. */
+class MetadataDeltaTest {
+    private static final NodeId OWNER = nodeId(2, 1);
+
+    private final TestNode node = TestNode.withMembers(OWNER);
+
+    /** The merge law. The last rumor stands for the answer to the node's request. */
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(longs = {1, 2, 3})
+    void deltasInAnyOrderLeadOnlyToVersionsThatExisted(long seed) {
+        Random random = new Random(seed);
+        int applied = 0;
+        for (int round = 0; round < 100; round++) {
+            List<NodeMetadata> versions =
+                    IntStream.rangeClosed(1, 6).mapToObj(it -> random(it, random)).toList();
+            List<Rumor> rumors = new ArrayList<>();
+            for (int i = 0; i < 8; i++) {
+                int to = 1 + random.nextInt(5);
+                rumors.add(delta(versions.get(random.nextInt(to)), versions.get(to)));
+            }
+            rumors.add(whole(versions.get(random.nextInt(6))));
+            Collections.shuffle(rumors, random);
+            TestNode receiver = TestNode.withMembers(OWNER);
+            receiver.receive(OWNER, whole(versions.get(0)));
+            for (Rumor rumor : rumors) {
+                long before = known(receiver).version();
+                receiver.receive(OWNER, rumor);
+                NodeMetadata after = known(receiver);
+                assertThat(after.version()).isGreaterThanOrEqualTo(before);
+                assertThat(after).isEqualTo(versions.get((int) after.version() - 1));
+                applied += rumor instanceof Rumor.MetadataDelta && after.version() > before ? 1 : 0;
+            }
+            receiver.receive(OWNER, whole(versions.get(5)));
+            TestNode reference = TestNode.withMembers(OWNER);
+            reference.receive(OWNER, whole(versions.get(5)));
+            assertThat(receiver.swim.viewHash()).isEqualTo(reference.swim.viewHash());
+        }
+        assertThat(applied).isGreaterThan(100);
+    }
+
+    @Test
+    void afterAGapTheNodeAsksForTheChangesSinceItsVersion() {
+        node.receive(OWNER, whole(version(1, "a")));
+
+        node.receive(OWNER, delta(version(2, "b"), version(3, "c")));
+
+        assertThat(node.takeSent(Message.MetadataRequest.class))
+                .containsExactly(new Message.MetadataRequest(List.of(OWNER), List.of(1L)));
+    }
+
+    @Test
+    void afterADeltaThatDoesNotFitTheNodeAsksForEverything() {
+        node.receive(OWNER, whole(version(1, "a", "forged")));
+
+        node.receive(OWNER, delta(version(1, "a"), version(2, "b")));
+
+        assertThat(known(node).version()).isEqualTo(1);
+        assertThat(node.takeSent(Message.MetadataRequest.class))
+                .containsExactly(new Message.MetadataRequest(List.of(OWNER)));
+    }
+
+    @Test
+    void aDeltaCannotBringAnInstanceThatTheWholeCouldNot() {
+        node.receive(OWNER, whole(version(1, "a")));
+        HeldInstance local =
+                new HeldInstance(
+                        Instance.of("db", "b", "169.254.169.254", 80), Holding.ELSEWHERE, 1, false);
+
+        node.receive(
+                OWNER,
+                delta(
+                        version(1, "a"),
+                        new NodeMetadata(
+                                2, new TreeMap<>(), List.of(), List.of(held("a"), local))));
+
+        assertThat(known(node)).isEqualTo(version(2, "a"));
+        assertThat(node.rejections).containsExactly(Rejection.INVALID_INSTANCE);
+    }
+
+    @Test
+    void aDeltaKeepsTheFieldsOfALaterRelease() {
+        Rumor.Metadata first = withUnknownField(whole(version(1, "a")));
+        Rumor.Metadata second = withUnknownField(whole(version(2, "b")));
+        node.receive(OWNER, first);
+
+        node.receive(OWNER, delta(first, second));
+
+        assertThat(known(node)).isEqualTo(version(2, "b"));
+    }
+
+    @Test
+    void aNodeReplacesAForgedDeltaInItsNameAndKeepsWhatItHolds() {
+        node.swim.setInstances(node.now, List.of(), List.of(held("a")));
+
+        node.receive(OWNER, new Rumor.MetadataDelta(SELF, 2, 7, 0, new byte[0], List.of()));
+
+        assertThat(node.member(SELF).metadata()).contains(version(8, "a"));
+    }
+
+    private static Rumor.Metadata withUnknownField(Rumor.Metadata rumor) {
+        return new Rumor.Metadata(
+                OWNER, rumor.version(), Arrays.copyOf(rumor.content(), rumor.content().length + 3));
+    }
+
+    private static NodeMetadata known(TestNode node) {
+        return node.member(OWNER).metadata().orElseThrow();
+    }
+
+    private static NodeMetadata random(long version, Random random) {
+        List<HeldInstance> held = new ArrayList<>();
+        for (String id : List.of("a", "b", "c", "d")) {
+            if (random.nextInt(4) > 0) {
+                held.add(
+                        new HeldInstance(
+                                held(id).instance(),
+                                Holding.BESIDE,
+                                1 + random.nextInt(2),
+                                random.nextInt(5) == 0));
+            }
+        }
+        List<Instance> own = random.nextBoolean() ? List.of() : List.of(held("own").instance());
+        return new NodeMetadata(version, new TreeMap<>(), own, held);
+    }
+
+    private static NodeMetadata version(long version, String... ids) {
+        return new NodeMetadata(
+                version,
+                new TreeMap<>(),
+                List.of(),
+                Arrays.stream(ids).map(MetadataDeltaTest::held).toList());
+    }
+
+    private static HeldInstance held(String id) {
+        return new HeldInstance(
+                Instance.of("DB", id, "10.9.0.1", 5432), Holding.ELSEWHERE, 1, false);
+    }
+
+    private static Rumor.Metadata whole(NodeMetadata metadata) {
+        return new Rumor.Metadata(OWNER, metadata.version(), MetadataCodec.encode(metadata));
+    }
+
+    private static Rumor delta(NodeMetadata from, NodeMetadata to) {
+        return delta(whole(from), whole(to));
+    }
+
+    private static Rumor delta(Rumor.Metadata from, Rumor.Metadata to) {
+        Parts before = Parts.of(from.content());
+        Parts after = Parts.of(to.content());
+        return after.delta(
+                to, from.version(), !after.hasHeadOf(before), after.changedSince(before));
+    }
+}

@@ -1,0 +1,136 @@
+package io.gossipdiscovery.faults;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.internal.catalog.Claims;
+import io.gossipdiscovery.internal.catalog.MemberCatalog;
+import io.gossipdiscovery.internal.swim.message.MetadataCodec;
+import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.sim.SimCluster;
+import io.gossipdiscovery.sim.SimNode;
+import io.gossipdiscovery.sim.runtime.RandomSeeds;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
+
+/** Three nodes hold, change, release and withdraw the same instances while faults happen. */
+class HeldSwarmTest {
+    private static final int HOLDERS = 3;
+
+    /** Enough that the metadata of a holder often exceeds a UDP packet, so that it sends deltas. */
+    private static final int KEYS = 80;
+
+    /** The claims of each process, which is known by its events. */
+    private final Map<Object, Claims> claims = new IdentityHashMap<>();
+
+    private SimCluster cluster;
+    private SplittableRandom random;
+    private boolean isChanging = true;
+
+    @RandomSeeds(value = 12, fresh = 2, countProperty = "sim.held")
+    void afterRandomFaultsAllCatalogsAreEqualAndTheLastChangeWins(long seed) {
+        random = new SplittableRandom(seed);
+        cluster =
+                SimCluster.of(random.nextInt(4, 10))
+                        .seed(seed)
+                        .scenario("held instances")
+                        .seeds(0, 1)
+                        .build();
+        cluster.startAll();
+        step();
+        RandomFaults faults = new RandomFaults(cluster, seed);
+        faults.runFor(Duration.ofSeconds(60));
+        faults.stop();
+        isChanging = false;
+        cluster.runUntil(cluster::converged, Duration.ofSeconds(60));
+        cluster.runFor(MemberCatalog.ORPHAN_TIME.plusSeconds(5));
+
+        List<CatalogEntry> agreed = held(cluster.node(0));
+        assertThat(agreed).noneMatch(CatalogEntry::isOrphan);
+        assertThat(agreed).extracting(it -> it.instance().id()).doesNotHaveDuplicates();
+        running().forEach(node -> assertThat(held(node)).isEqualTo(agreed));
+
+        List<Instance> expected = new ArrayList<>();
+        for (int key = 0; key < KEYS; key++) {
+            SimNode node = cluster.node(random.nextInt(2));
+            Instance last = instance(key).withVersion("last");
+            if (random.nextBoolean()) {
+                expected.add(last);
+                change(node, (it, catalog) -> it.hold(last, Holding.ELSEWHERE, catalog, node.id()));
+            } else {
+                change(node, (it, catalog) -> it.withdraw(last.key(), catalog, node.id(), now()));
+            }
+        }
+        cluster.runFor(MemberCatalog.ORPHAN_TIME.plusSeconds(5)); // the withdrawals end
+        for (SimNode node : running()) {
+            assertThat(held(node))
+                    .extracting(CatalogEntry::instance)
+                    .containsExactlyInAnyOrderElementsOf(expected);
+        }
+    }
+
+    /**
+     * Lets each node do what a real one does after a change of its catalog, and change something.
+     */
+    private void step() {
+        for (SimNode node : running()) {
+            change(node, (it, catalog) -> it.dropOutdated(catalog, node.id()) | it.expire(now()));
+            if (isChanging && node.index() < HOLDERS && random.nextInt(3) == 0) {
+                IntStream.range(0, random.nextInt(20) == 0 ? 60 : 1)
+                        .forEach(i -> changeAtRandom(node));
+            }
+        }
+        cluster.in(Duration.ofMillis(200), this::step);
+    }
+
+    private void changeAtRandom(SimNode node) {
+        InstanceStatus status = random.nextInt(5) == 0 ? InstanceStatus.DOWN : InstanceStatus.UP;
+        Instance instance = instance(random.nextInt(KEYS)).withStatus(status);
+        Holding holding = random.nextBoolean() ? Holding.BESIDE : Holding.ELSEWHERE;
+        switch (random.nextInt(8)) {
+            case 0 -> change(node, (it, catalog) -> it.release(instance.key()));
+            case 1 ->
+                    change(
+                            node,
+                            (it, catalog) ->
+                                    it.withdraw(instance.key(), catalog, node.id(), now()));
+            default ->
+                    change(node, (it, catalog) -> it.hold(instance, holding, catalog, node.id()));
+        }
+    }
+
+    private void change(SimNode node, BiPredicate<Claims, MemberCatalog> change) {
+        Claims own = claims.computeIfAbsent(node.events(), any -> new Claims(MetadataCodec::size));
+        if (change.test(own, (MemberCatalog) node.catalog())) {
+            cluster.setHeld(node.index(), own.announced());
+        }
+    }
+
+    private long now() {
+        return cluster.now().toNanos();
+    }
+
+    private List<SimNode> running() {
+        return IntStream.range(0, cluster.size())
+                .mapToObj(cluster::node)
+                .filter(SimNode::isRunning)
+                .toList();
+    }
+
+    private static List<CatalogEntry> held(SimNode node) {
+        return node.catalog().all("legacy");
+    }
+
+    private static Instance instance(int key) {
+        return Instance.of("legacy", "10.9.0." + key + ":legacy:8080", "10.9.0." + key, 8080);
+    }
+}
