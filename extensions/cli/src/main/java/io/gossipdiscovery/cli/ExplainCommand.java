@@ -1,5 +1,7 @@
 package io.gossipdiscovery.cli;
 
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.cli.internal.Cluster;
 import io.gossipdiscovery.cli.internal.Past;
 import io.gossipdiscovery.cli.internal.Table;
@@ -48,6 +50,10 @@ final class ExplainCommand extends ClusterCommand {
             return new ServiceExplanation(cluster, view, past, service).answer();
         }
         Optional<Member> member = view.find(subject);
+        Optional<CatalogEntry> held = view.findHeld(subject);
+        if (held.isPresent() && member.filter(it -> it.status().isLive()).isEmpty()) {
+            return explain(view.catalog(), held.get());
+        }
         // A member that has left no longer says what it ran.
         Optional<EndedInstance> ended =
                 member.filter(it -> it.status() != MemberStatus.LEFT).isPresent()
@@ -62,6 +68,21 @@ final class ExplainCommand extends ClusterCommand {
         String sentence = "No service, instance or node is called " + subject + ".";
         boolean isLikeService = !SimilarNames.of(subject, services).isEmpty();
         return Answer.unknown(sentence, subject, isLikeService ? services : ids(view, past));
+    }
+
+    private static Answer explain(Catalog catalog, CatalogEntry held) {
+        Instance instance = held.instance();
+        String called = ServicesCommand.called(View.route(catalog, instance.service()), held);
+        Table table = new Table("instance", "address", "status", "holder", "called");
+        table.add(
+                instance.id(),
+                View.address(instance),
+                View.status(held),
+                held.node().address().toString(),
+                called);
+        List<String> text = new ArrayList<>(table.text());
+        text.add("It is no node. The log of its holder says more.");
+        return new Answer(called.startsWith("yes"), table.data(), text);
     }
 
     private static List<String> ids(View view, Past past) {

@@ -11,6 +11,7 @@ import io.gossipdiscovery.model.NodeMetadata;
 import picocli.CommandLine.Command;
 
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
@@ -44,7 +45,12 @@ final class MembersCommand extends ClusterCommand {
     private static List<String> names(Member member, Past past) {
         boolean isNameless = !member.status().isLive() && member.instances().isEmpty();
         List<Instance> instances = isNameless ? past.ofNode(member.id()) : member.instances();
-        return instances.stream().map(Instance::name).toList();
+        List<String> names = new ArrayList<>(instances.stream().map(Instance::name).toList());
+        long held = member.held().stream().filter(it -> !it.isWithdrawn()).count();
+        if (held > 0 && member.status().isLive()) {
+            names.add("(holds " + held + ")");
+        }
+        return names;
     }
 
     private static String zone(Member member) {

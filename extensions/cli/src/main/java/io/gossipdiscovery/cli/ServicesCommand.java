@@ -67,12 +67,24 @@ final class ServicesCommand extends ClusterCommand {
         for (String service : services) {
             Route route = View.route(catalog, service);
             for (CatalogEntry it : catalog.all(service)) {
-                add(table, it.instance(), it.node(), View.status(it), called(route, it));
+                add(
+                        table,
+                        it.instance(),
+                        it.node(),
+                        it.isHeld(),
+                        View.status(it),
+                        called(route, it));
             }
             if (View.isDown(catalog, service)) {
                 for (EndedInstance it :
                         past.ofService(service).stream().limit(MAX_ENDED).toList()) {
-                    add(table, it.instance(), it.node(), Past.status(it), "no: it " + Past.how(it));
+                    add(
+                            table,
+                            it.instance(),
+                            it.node(),
+                            false,
+                            Past.status(it),
+                            "no: it " + Past.how(it));
                 }
             }
         }
@@ -80,18 +92,23 @@ final class ServicesCommand extends ClusterCommand {
     }
 
     private static void add(
-            Table table, Instance instance, NodeId node, String status, String called) {
+            Table table,
+            Instance instance,
+            NodeId node,
+            boolean isHeld,
+            String status,
+            String called) {
         table.add(
                 instance.service(),
                 instance.id(),
                 View.address(instance),
                 status,
                 instance.version(),
-                node.address().toString(),
+                (isHeld ? "held by " : "") + node.address(),
                 called);
     }
 
-    private static String called(Route route, CatalogEntry entry) {
+    static String called(Route route, CatalogEntry entry) {
         Route.Reason reason = route.leftOut().get(entry);
         if (reason != null) {
             return "no: " + reason.text();

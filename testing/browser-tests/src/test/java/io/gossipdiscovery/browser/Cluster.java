@@ -9,6 +9,7 @@ import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.internal.node.Network;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.discovery.InstanceFilter;
@@ -168,6 +169,11 @@ final class Cluster implements AutoCloseable {
     void announce(String id, InstanceStatus status) {
         GossipDiscovery member = members.get(id);
         member.register(member.registered().get(0).withStatus(status));
+    }
+
+    /** Lets the member of an instance hold another one. */
+    void hold(String id, Instance held, Holding holding) {
+        members.get(id).held().hold(held, holding);
     }
 
     /** Adds a fact to the settings of an instance's member. */

@@ -110,6 +110,7 @@ class LargeClusterController {
                 instance.reason(),
                 instance.override(),
                 instance.ejection(),
-                null);
+                null,
+                instance.holder());
     }
 }

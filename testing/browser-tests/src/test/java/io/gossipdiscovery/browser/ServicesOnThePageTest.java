@@ -2,6 +2,8 @@ package io.gossipdiscovery.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 
 import org.junit.jupiter.api.AfterEach;
@@ -55,6 +57,24 @@ class ServicesOnThePageTest {
 
         browser.search("visits");
         browser.await(ALARM, "visits has had no instance since");
+        assertThat(browser.consoleMessages()).isEmpty();
+    }
+
+    @Test
+    void aHeldInstanceNamesItsHolderAndOutlivesIt() {
+        cluster.start("edge", "1.0.0", 1, 2);
+        cluster.hold(
+                "edge-1", Instance.of("billing", "billing-1", "10.9.0.1", 80), Holding.ELSEWHERE);
+        cluster.hold("edge-1", Instance.of("db", "db-1", "10.9.0.2", 5432), Holding.BESIDE);
+        cluster.awaitCallable(5);
+        browser.open(cluster.url("/actuator/gossip"));
+        browser.await(CALM, "All 4 services are up.");
+        browser.await(".large-tiles [data-show='billing-1']", "held by edge-1");
+
+        cluster.kill("edge-1");
+        browser.await(".large-tiles [data-show='billing-1']", "held by edge-1, which has ended");
+        browser.click(".large-tiles [data-show='db-1'] small");
+        browser.await("aside", "The member on its machine, edge-1, does not reply.");
         assertThat(browser.consoleMessages()).isEmpty();
     }
 

@@ -71,6 +71,15 @@ public record View(Address node, List<Member> members) {
                                 .thenComparingLong(member -> member.id().generation()));
     }
 
+    /** Finds a held instance by its id, name or address. */
+    public Optional<CatalogEntry> findHeld(String text) {
+        Catalog catalog = catalog();
+        return catalog.services().stream()
+                .flatMap(service -> catalog.all(service).stream())
+                .filter(entry -> entry.isHeld() && isNamed(entry.instance(), text))
+                .findFirst();
+    }
+
     /** Returns the status of each member and instance as text, to compare two views. */
     public SortedMap<String, String> facts() {
         SortedMap<String, String> facts = new TreeMap<>();

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.internal.actuator;
 
+import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.model.FailureEvidence;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -36,11 +37,7 @@ public enum CallStatus {
     DEAD;
 
     /** Returns the most severe state that applies to the instance. */
-    static CallStatus of(
-            Member member,
-            Instance instance,
-            @Nullable FailureEvidence evidence,
-            boolean isEjected) {
+    static CallStatus of(Member member, Instance instance, @Nullable FailureEvidence evidence) {
         if (member.status() == MemberStatus.DEAD) {
             return DEAD;
         }
@@ -53,11 +50,23 @@ public enum CallStatus {
         if (member.isFlapping()) {
             return FLAPPING;
         }
-        return isEjected ? EJECTED : valueOf(instance.status().name());
+        return valueOf(instance.status().name());
     }
 
-    /** Returns this state or, if it is UP, how the balancer treats the instance. */
-    CallStatus with(@Nullable InstanceFigures figures) {
+    /** Returns the most severe state that applies to a held instance. */
+    static CallStatus of(CatalogEntry held) {
+        CallStatus own = valueOf(held.instance().status().name());
+        if (own != DOWN && held.status() == MemberStatus.SUSPECT) {
+            return SUSPECT;
+        }
+        return own != DOWN && held.isFlapping() ? FLAPPING : own;
+    }
+
+    /** Returns this state or, if it is less severe, what this application's calls have shown. */
+    CallStatus with(boolean isEjected, @Nullable InstanceFigures figures) {
+        if (isEjected && this != DOWN && !isOfNode()) {
+            return EJECTED;
+        }
         if (this != UP || figures == null) {
             return this;
         }

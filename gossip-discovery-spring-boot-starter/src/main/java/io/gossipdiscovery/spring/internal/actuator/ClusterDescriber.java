@@ -22,6 +22,7 @@ import io.gossipdiscovery.routing.Route.Reason;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.EjectionDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.EventDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.FiguresDescriptor;
+import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.HolderDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.InstanceDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.MemberDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ExplanationDescriptor.CallDescriptor;
@@ -50,7 +51,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Describes the members, instances and events that a node knows at one moment. */
 final class ClusterDescriber {
@@ -69,6 +69,7 @@ final class ClusterDescriber {
     /** Routing's answer for each instance in the catalog. */
     private final Map<Key, Answer> answers = new HashMap<>();
 
+    private final List<CatalogEntry> held = new ArrayList<>();
     private final Map<Key, InstanceFigures> figures = new LinkedHashMap<>();
 
     /** The instances that ended in the last hour, by service, latest first. */
@@ -97,6 +98,7 @@ final class ClusterDescriber {
             Route route = routing.router().route(catalog, service, nowNanos);
             route.entries().forEach(entry -> add(entry, null));
             route.leftOut().forEach(this::add);
+            catalog.all(service).stream().filter(CatalogEntry::isHeld).forEach(held::add);
             avoided.figures(route, nowNanos).forEach(it -> figures.put(Key.of(it.entry()), it));
         }
     }
@@ -169,6 +171,10 @@ final class ClusterDescriber {
                                         .add(describe(member, instance, status));
                             }
                         });
+        for (CatalogEntry it : held) {
+            services.computeIfAbsent(it.instance().service(), name -> new ArrayList<>())
+                    .add(describe(it));
+        }
         Set<NodeId> ids = members.stream().map(Member::id).collect(Collectors.toSet());
         ended.forEach(
                 (service, all) -> {
@@ -177,29 +183,13 @@ final class ClusterDescriber {
                     all.stream()
                             .filter(it -> it.cause() == Cause.DIED || it.cause() == Cause.REPLACED)
                             .filter(it -> !ids.contains(it.node()))
-                            .filter(it -> !wasRestarted(it, instances, all))
-                            .map(ClusterDescriber::describe)
+                            .filter(it -> !InstanceDescriptor.wasRestarted(it, instances, all))
+                            .map(InstanceDescriptor::of)
                             .toList()
                             .forEach(instances::add);
                 });
         tries.keySet().forEach(service -> services.putIfAbsent(service, List.of()));
         return services;
-    }
-
-    /** Returns whether a later instance of the same service got its address or that of its node. */
-    private static boolean wasRestarted(
-            EndedInstance dead, List<InstanceDescriptor> present, List<EndedInstance> latestFirst) {
-        return Stream.concat(
-                        present.stream(),
-                        latestFirst.stream()
-                                .takeWhile(later -> !later.equals(dead))
-                                .filter(later -> !later.node().equals(dead.node()))
-                                .map(ClusterDescriber::describe))
-                .anyMatch(
-                        it ->
-                                it.node().equals(dead.node().address().toString())
-                                        || it.host().equals(dead.instance().host())
-                                                && it.port() == dead.instance().port());
     }
 
     /** Describes those of the {@link #services} that are missing in the cluster. */
@@ -314,16 +304,33 @@ final class ClusterDescriber {
     }
 
     private InstanceDescriptor describe(Member member, Instance instance, Status status) {
-        Answer answer = answers.get(new Key(member.id(), instance.key()));
+        CallStatus state = CallStatus.of(member, instance, status.evidence());
+        Instant since = state.isOfNode() ? status.since() : status.instances().get(instance.key());
+        return describe(member.id(), instance, state, since, null);
+    }
+
+    private InstanceDescriptor describe(CatalogEntry held) {
+        Optional<Member> member =
+                members.stream().filter(it -> it.id().equals(held.node())).findAny();
+        String name = member.map(Member::name).orElse(held.node().address().toString());
+        HolderDescriptor holder = new HolderDescriptor(name, held.isOrphan());
+        return describe(held.node(), held.instance(), CallStatus.of(held), null, holder);
+    }
+
+    /** Adds what the calls of this application have shown to the state that gossip knows. */
+    private InstanceDescriptor describe(
+            NodeId node,
+            Instance instance,
+            CallStatus known,
+            @Nullable Instant knownSince,
+            @Nullable HolderDescriptor holder) {
+        Answer answer = answers.get(new Key(node, instance.key()));
         EjectionDescriptor ejected =
                 answer == null || answer.ejection == null ? null : ejection(answer.ejection);
-        InstanceFigures seen = figures.get(new Key(member.id(), instance.key()));
-        CallStatus state =
-                CallStatus.of(member, instance, status.evidence(), ejected != null).with(seen);
-        Instant since = status.instances().get(instance.key());
-        if (state.isOfNode()) {
-            since = status.since();
-        } else if (state == CallStatus.EJECTED && ejected != null) {
+        InstanceFigures seen = figures.get(new Key(node, instance.key()));
+        CallStatus state = known.with(ejected != null, seen);
+        Instant since = knownSince;
+        if (state == CallStatus.EJECTED && ejected != null) {
             since = ejected.since();
         } else if (state == CallStatus.AVOIDED && seen != null) {
             since = now.minusMillis(seen.avoidedFor().toMillis());
@@ -335,33 +342,15 @@ final class ClusterDescriber {
                 instance.secure(),
                 instance.version(),
                 instance.metadata(),
-                member.id().address().toString(),
+                node.address().toString(),
                 state,
                 since,
                 answer != null && answer.reason == null,
                 answer == null ? null : answer.reason,
                 registry == null ? null : registry.override(instance.key()).orElse(null),
                 ejected,
-                null);
-    }
-
-    private static InstanceDescriptor describe(EndedInstance dead) {
-        Instance instance = dead.instance();
-        return new InstanceDescriptor(
-                instance.id(),
-                instance.host(),
-                instance.port(),
-                instance.secure(),
-                instance.version(),
-                instance.metadata(),
-                dead.node().address().toString(),
-                CallStatus.DEAD,
-                dead.at(),
-                false,
                 null,
-                null,
-                null,
-                EndDescriptor.of(dead));
+                holder);
     }
 
     private EjectionDescriptor ejection(Failures failures) {

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.internal.actuator;
 
+import io.gossipdiscovery.diagnostics.EndedInstance;
 import io.gossipdiscovery.diagnostics.HistoryEntry;
 import io.gossipdiscovery.diagnostics.SettingsComparison;
 import io.gossipdiscovery.model.FailureEvidence;
@@ -18,6 +19,7 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Response of {@code /actuator/gossip}: the cluster as this node sees it. Members, services, events
@@ -84,13 +86,14 @@ public record ClusterDescriptor(
     /**
      * An instance of a service.
      *
-     * @param node gossip address of the node that registered the instance
+     * @param node gossip address of the node that registered or holds the instance
      * @param since when this node saw the instance enter its current state
      * @param callable whether this application's load balancer may choose the instance now
      * @param reason why routing leaves the instance out; null if it is callable, or dead and no
      *     longer in the catalog
      * @param override status that an operator set manually in this application's registry, or null
      * @param ended how the instance ended, if its node is no longer among the members
+     * @param holder the node, if it holds the instance for a process that is no member
      */
     public record InstanceDescriptor(
             String id,
@@ -106,7 +109,56 @@ public record ClusterDescriptor(
             @Nullable Reason reason,
             @Nullable InstanceStatus override,
             @Nullable EjectionDescriptor ejection,
-            @Nullable EndDescriptor ended) {}
+            @Nullable EndDescriptor ended,
+            @Nullable HolderDescriptor holder) {
+        static InstanceDescriptor of(EndedInstance dead) {
+            Instance instance = dead.instance();
+            return new InstanceDescriptor(
+                    instance.id(),
+                    instance.host(),
+                    instance.port(),
+                    instance.secure(),
+                    instance.version(),
+                    instance.metadata(),
+                    dead.node().address().toString(),
+                    CallStatus.DEAD,
+                    dead.at(),
+                    false,
+                    null,
+                    null,
+                    null,
+                    EndDescriptor.of(dead),
+                    null);
+        }
+
+        /**
+         * Returns whether a later instance of the same service got its address or that of its node.
+         */
+        static boolean wasRestarted(
+                EndedInstance dead,
+                List<InstanceDescriptor> present,
+                List<EndedInstance> latestFirst) {
+            return Stream.concat(
+                            present.stream(),
+                            latestFirst.stream()
+                                    .takeWhile(later -> !later.equals(dead))
+                                    .filter(later -> !later.node().equals(dead.node()))
+                                    .map(InstanceDescriptor::of))
+                    .anyMatch(
+                            it ->
+                                    it.node().equals(dead.node().address().toString())
+                                            || it.host().equals(dead.instance().host())
+                                                    && it.port() == dead.instance().port());
+        }
+    }
+
+    /**
+     * A node that holds an instance for another process.
+     *
+     * @param name the name of the member, or its address
+     * @param gone whether it has died, left or restarted, and no other node has taken over
+     */
+    public record HolderDescriptor(String name, boolean gone) {}
 
     /**
      * The latest calls of this application to one instance.

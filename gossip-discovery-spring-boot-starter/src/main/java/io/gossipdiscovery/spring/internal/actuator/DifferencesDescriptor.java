@@ -83,7 +83,7 @@ public record DifferencesDescriptor(
         static StateDescriptor of(Member member) {
             return new StateDescriptor(
                     member.firstInstance()
-                            .map(first -> CallStatus.of(member, first, null, false))
+                            .map(first -> CallStatus.of(member, first, null))
                             .orElse(CallStatus.UP),
                     member.firstInstance().map(it -> it.version()).orElse(null),
                     member.metadata().map(NodeMetadata::version).orElse(null));

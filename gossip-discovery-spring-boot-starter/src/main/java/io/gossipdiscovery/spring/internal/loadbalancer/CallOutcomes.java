@@ -5,7 +5,6 @@ import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.diagnostics.HistoryEntry;
 import io.gossipdiscovery.diagnostics.HistoryEntry.Kind;
-import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.routing.Balancer.Outcome;
 import io.gossipdiscovery.routing.CallHistory;
@@ -14,6 +13,7 @@ import io.gossipdiscovery.routing.CallHistory.Target;
 import io.gossipdiscovery.routing.ConnectionFailure;
 import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.spring.internal.choice.RunningCalls;
+import io.gossipdiscovery.spring.internal.discovery.EventMember;
 import io.gossipdiscovery.spring.internal.migration.Migration;
 import io.gossipdiscovery.spring.internal.tls.MaskedInstance;
 import io.gossipdiscovery.spring.node.GossipNode;
@@ -263,7 +263,7 @@ public final class CallOutcomes implements LoadBalancerLifecycle<Object, Object,
             return; // already ejected, or ejection is disabled
         }
         if (history.failures(entry, System.nanoTime()).filter(it -> it.ejections() > 1).isEmpty()) {
-            node.running().ifPresent(running -> addEvent(running, entry.node(), failure));
+            node.running().ifPresent(running -> addEvent(running, entry, failure));
         }
         String instance = entry.instance().service() + "/" + entry.instance().id();
         URI uri = MaskedInstance.unmask(called).getUri();
@@ -283,10 +283,10 @@ public final class CallOutcomes implements LoadBalancerLifecycle<Object, Object,
         }
     }
 
-    private static void addEvent(GossipDiscovery node, NodeId owner, ConnectionFailure failure) {
+    private static void addEvent(
+            GossipDiscovery node, CatalogEntry entry, ConnectionFailure failure) {
         Instant now = Instant.ofEpochMilli(System.currentTimeMillis());
-        node.members().stream()
-                .filter(member -> member.id().equals(owner))
+        EventMember.of(node, entry).stream()
                 .map(member -> new HistoryEntry(now, Kind.EJECTED, member))
                 .forEach(
                         event -> node.diagnostics().addToHistory(event.withDetail(failure.name())));

@@ -11,6 +11,7 @@ import io.gossipdiscovery.routing.CallStatistics;
 import io.gossipdiscovery.routing.CallStatistics.State;
 import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
+import io.gossipdiscovery.spring.internal.discovery.EventMember;
 import io.gossipdiscovery.spring.internal.node.DaemonThreads;
 import io.gossipdiscovery.spring.node.GossipNode;
 
@@ -222,12 +223,12 @@ public final class AvoidedInstances
             if (event.kind() == Kind.AVOIDED
                     && member != null
                     && member.id().equals(it.entry().node())
+                    && (!it.entry().isHeld() || member.name().equals(it.entry().instance().name()))
                     && event.at().isAfter(now.minus(EVENT_INTERVAL))) {
                 return;
             }
         }
-        running.members().stream()
-                .filter(member -> member.id().equals(it.entry().node()))
+        EventMember.of(running, it.entry()).stream()
                 .map(member -> new HistoryEntry(now, Kind.AVOIDED, member).withDetail(it.why()))
                 .forEach(running.diagnostics()::addToHistory);
     }

@@ -1,6 +1,8 @@
 package io.gossipdiscovery.spring.internal.monitoring;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.diagnostics.EndedInstance;
 import io.gossipdiscovery.diagnostics.EndedInstance.Cause;
 import io.gossipdiscovery.model.Instance;
@@ -24,13 +26,18 @@ import java.util.Set;
  * crashed. If a crashed instance just left the list, no check would fail and nobody would be told.
  *
  * @param nodeStatus DEAD after a crash, SUSPECT if the node does not reply, otherwise ALIVE
+ * @param isHeld whether the instance is another process than its node
  */
-record MonitoredInstance(NodeId node, Instance instance, MemberStatus nodeStatus) {
+record MonitoredInstance(NodeId node, Instance instance, MemberStatus nodeStatus, boolean isHeld) {
     /**
      * How long a crashed instance is listed if its service has a running one. Otherwise it is
      * listed for as long as the node remembers it.
      */
     static final Duration AFTER_CRASH = Duration.ofMinutes(15);
+
+    MonitoredInstance(NodeId node, Instance instance, MemberStatus nodeStatus) {
+        this(node, instance, nodeStatus, false);
+    }
 
     /** Returns the running instances that have a port, then the crashed ones. */
     static List<MonitoredInstance> list(GossipDiscovery node) {
@@ -50,7 +57,20 @@ record MonitoredInstance(NodeId node, Instance instance, MemberStatus nodeStatus
                         .forEach(ended::add);
             }
         }
-        return list(members, ended, now);
+        List<MonitoredInstance> all = list(members, ended, now);
+        addHeld(node.catalog(), all);
+        return all;
+    }
+
+    /** Adds the held instances that have an actuator. Another one may be a database. */
+    private static void addHeld(Catalog catalog, List<MonitoredInstance> all) {
+        for (String service : catalog.services()) {
+            for (CatalogEntry it : catalog.all(service)) {
+                if (it.isHeld() && it.instance().metadata().containsKey(PrometheusTargets.PORT)) {
+                    all.add(new MonitoredInstance(it.node(), it.instance(), it.status(), true));
+                }
+            }
+        }
     }
 
     private static boolean isLive(GossipDiscovery node, NodeId member) {

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  * http_sd_configs}).
  */
 public final class PrometheusTargets {
-    private static final String PORT = "management.port";
+    static final String PORT = "management.port";
     static final String PATH = "management.context-path";
     private static final String SCHEME = "management.scheme";
 
@@ -37,7 +37,7 @@ public final class PrometheusTargets {
     static List<Map<String, Object>> of(List<MonitoredInstance> all) {
         Set<NodeId> withActuator = new HashSet<>();
         all.stream()
-                .filter(PrometheusTargets::hasActuator)
+                .filter(it -> hasActuator(it) && !it.isHeld())
                 .forEach(it -> withActuator.add(it.node()));
         Set<String> urls = new HashSet<>();
         List<Map<String, Object>> groups = new ArrayList<>();

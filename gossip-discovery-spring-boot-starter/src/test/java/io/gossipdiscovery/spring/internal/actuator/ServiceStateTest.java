@@ -36,6 +36,7 @@ class ServiceStateTest {
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 }

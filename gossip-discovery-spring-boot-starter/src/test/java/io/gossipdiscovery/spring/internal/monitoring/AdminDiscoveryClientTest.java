@@ -3,6 +3,7 @@ package io.gossipdiscovery.spring.internal.monitoring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
@@ -51,6 +52,24 @@ class AdminDiscoveryClientTest {
     @Test
     void theFiltersOfTheApplicationApply() {
         assertThat(listedAfter("hidden", InstanceStatus.DOWN)).isEmpty();
+    }
+
+    @Test
+    void aHeldInstanceIsMonitoredOnlyIfItHasAnActuator() {
+        Instance old =
+                Instance.of("old", "old-1", "127.0.0.1", 8081)
+                        .withMetadata(Map.of("management.port", "8081"))
+                        .withStatus(InstanceStatus.DOWN);
+        single.node
+                .discovery()
+                .held()
+                .hold(Instance.of("db", "db-1", "127.0.0.1", 5432), Holding.BESIDE);
+        single.node.discovery().held().hold(old, Holding.ELSEWHERE);
+
+        assertThat(listedAfter("stock-1", InstanceStatus.UP)).contains("old-1 DOWN");
+        assertThat(PrometheusTargets.of(single.node.discovery()))
+                .extracting(it -> it.get("targets"))
+                .containsExactly(List.of("127.0.0.1:8080"), List.of("127.0.0.1:8081"));
     }
 
     /** Registers an instance, and then asks as Admin does. */

@@ -175,6 +175,11 @@ export type HistoryEntryKind =
     | 'RECONNECTED'
     | 'PAUSED';
 
+export interface HolderDescriptor {
+    name: string;
+    gone: boolean;
+}
+
 export interface InstanceDescriptor {
     id: string;
     host: string;
@@ -190,6 +195,7 @@ export interface InstanceDescriptor {
     override?: InstanceStatus;
     ejection?: EjectionDescriptor;
     ended?: EndDescriptor;
+    holder?: HolderDescriptor;
 }
 
 export type InstanceStatus =

@@ -51,11 +51,24 @@ export function whoIsAffected(it, cluster, calls) {
  * @returns {Hint[]}
  */
 export function whereToLook(it, { cluster, report }, steps) {
+    if (it.holder) {
+        return [{ isCause: true, text: causeOfHeld(it, it.holder.name) }];
+    }
     const cause = { isCause: true, text: likelyCause(it, cluster) };
     if (!['DEAD', 'SUSPECT', 'FROZEN'].includes(it.state)) {
         return [cause];
     }
     return [cause, lookAtZone(it, cluster), lookAtThisNode(report.self, steps)].filter(hint => hint !== undefined);
+}
+
+/**
+ * @param {Instance} it
+ * @param {string} holder
+ */
+function causeOfHeld({ state, endpoint }, holder) {
+    return state === 'SUSPECT' || state === 'FLAPPING'
+        ? `*The log of ${holder}*, and its machine.`
+        : `*The program at ${endpoint}*, and the log of ${holder}, which holds it.`;
 }
 
 /**

@@ -19,6 +19,8 @@ export function readCluster(report) {
     const members = report.members.filter(member => member.status !== 'LEFT').map(readMember);
     const byAddress = new Map(members.map(member => [member.address, member]));
     const memberAt = /** @param {string} address */ address => /** @type {Member} */ (byAddress.get(address));
+    /** @param {InstanceDescriptor} it */
+    const memberOf = it => (it.ended ? formerMember(it.ended) : memberAt(it.node));
     const self = memberAt(report.self.address);
     const live = members.filter(member => member.status !== 'DEAD');
     const withoutServices = live.filter(member => !member.services.length);
@@ -27,7 +29,7 @@ export function readCluster(report) {
     );
     const instances = [
         ...Object.entries(report.services).flatMap(([service, list]) =>
-            list.map(it => readInstance(service, it, it.ended ? formerMember(it.ended) : memberAt(it.node))),
+            list.map(it => readInstance(service, it, it.holder ? noMember(service, it) : memberOf(it))),
         ),
         ...callers.map(callerAsInstance),
     ];
@@ -87,6 +89,26 @@ function formerMember({ name, node, started, at, cause, evidence }) {
 }
 
 /**
+ * Stands for the process of a held instance, which is no member. Its start is not known.
+ *
+ * @param {string} service
+ * @param {InstanceDescriptor} it
+ * @returns {Member}
+ */
+function noMember(service, it) {
+    const name = nameOf(service, it);
+    return { name, address: it.node, id: '', status: 'ALIVE', flapping: false, started: 0, labels: {}, services: [] };
+}
+
+/**
+ * @param {string} service
+ * @param {InstanceDescriptor} it
+ */
+function nameOf(service, { id }) {
+    return id.startsWith(service) ? id : `${service}/${id}`;
+}
+
+/**
  * @param {string} service
  * @param {InstanceDescriptor} it
  * @param {Member} member
@@ -97,7 +119,7 @@ function readInstance(service, it, member) {
         ...it,
         service,
         member,
-        name: it.id.startsWith(service) ? it.id : `${service}/${it.id}`,
+        name: nameOf(service, it),
         key: `${service}/${it.id}/${it.node}`, // unique in the cluster
         endpoint: `${it.host.includes(':') ? `[${it.host}]` : it.host}:${it.port}`,
         zone: member.labels.zone ?? it.metadata.zone ?? '',
@@ -141,7 +163,7 @@ export function hostOf(address) {
 function markLatestVersion(instances) {
     const living = instances.filter(it => it.state !== 'DEAD');
     const { version } = (living.length ? living : instances).reduce((a, b) => (b.started > a.started ? b : a));
-    instances.forEach(it => (it.isLatest = it.version === version));
+    instances.forEach(it => (it.isLatest = it.version === version || Boolean(it.holder)));
 }
 
 /**

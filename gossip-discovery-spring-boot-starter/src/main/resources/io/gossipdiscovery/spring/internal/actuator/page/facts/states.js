@@ -57,7 +57,7 @@ export function shapeOf(instance) {
  */
 export function stateText(instance, now) {
     const { label } = STATES[instance.state];
-    const since = instance.since ?? (instance.state === 'UP' ? instance.started : undefined);
+    const since = instance.since ?? (instance.state === 'UP' && !instance.holder ? instance.started : undefined);
     if (since === undefined) {
         return label;
     }
@@ -98,6 +98,18 @@ export function reasonText(instances, now) {
 }
 
 /**
+ * Returns which member holds an instance, or an empty text if the instance is a member's own.
+ *
+ * @param {Instance} it
+ */
+export function holderText({ holder }) {
+    if (!holder) {
+        return '';
+    }
+    return holder.gone ? `held by ${holder.name}, which has ended` : `held by ${holder.name}`;
+}
+
+/**
  * @param {Instance[]} instances
  * @param {number} now
  */
@@ -107,7 +119,7 @@ function stateReasonText(instances, now) {
     const since = Math.min(...instances.map(it => it.since ?? now));
     switch (first.state) {
         case 'STARTING':
-            return isOne ? `Started ${duration(now - first.started)} ago, not ready yet.` : 'Not ready yet.';
+            return isOne && !first.holder ? `Started ${duration(now - first.started)} ago, not ready yet.` : 'Not ready yet.';
         case 'DRAINING':
             return isOne ? 'Finishing its calls before it stops.' : 'Finishing their calls before they stop.';
         case 'OUT_OF_SERVICE': {
@@ -121,13 +133,13 @@ function stateReasonText(instances, now) {
         case 'FLAPPING':
             return 'Failed and came back several times. Called again after a minute without a failure.';
         case 'SUSPECT':
-            return suspicionText(instances, now);
+            return first.holder ? `The member on its machine, ${first.holder.name}, does not reply.` : suspicionText(instances, now);
         case 'FROZEN': {
             const accepts = isOne ? 'Accepts connections but has' : 'Accept connections but have';
             return `${accepts} not replied since ${clockWithSeconds(since)}. Paused or overloaded.`;
         }
         case 'DOWN':
-            return `${isOne ? 'Reports that it is' : 'Report that they are'} unhealthy, since ${clock(since)}.`;
+            return `${isOne ? 'Reports that it is' : 'Report that they are'} unhealthy${since < now ? `, since ${clock(since)}` : ''}.`;
         case 'DEAD':
             return deathText(instances, now);
         default:

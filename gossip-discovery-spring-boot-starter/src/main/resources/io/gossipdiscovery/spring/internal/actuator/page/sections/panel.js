@@ -4,7 +4,7 @@ import { pageOf, whereToLook, whoIsAffected } from '../facts/advice.js';
 import { callsText } from '../facts/calls.js';
 import { describeDetection, findPhases } from '../facts/detection.js';
 import { eventText } from '../facts/history.js';
-import { reasonText, shapeOf, STATES, stateText } from '../facts/states.js';
+import { holderText, reasonText, shapeOf, STATES, stateText } from '../facts/states.js';
 import { clockWithSeconds, duration, exactDuration, SECOND } from '../facts/text.js';
 import { drawShape, html } from '../lib/draw.js';
 
@@ -52,11 +52,12 @@ export function drawPanel(view) {
  */
 function explain(view) {
     const { cluster, shown, now } = view;
-    const explanation = view.explanation?.isFor === shown ? view.explanation.answer : undefined;
     const it = cluster.instances.find(other => [other.name, other.member.name].includes(shown));
     if (!it) {
         return explainFormerMember(shown, cluster);
     }
+    const isAboutIt = view.explanation?.isFor === shown && !it.holder; // the steps of a holder are not those of its instances
+    const explanation = isAboutIt ? view.explanation?.answer : undefined;
     const steps = (explanation?.steps ?? [])
         .filter(step => !step.earlier)
         .map(step => ({ ...step, at: Date.parse(step.at), millis: step.millis ?? 0, by: step.by ?? [] }));
@@ -95,10 +96,10 @@ function explainFormerMember(name, cluster) {
  */
 function headline(it, steps, now) {
     if (it.state !== 'DEAD') {
-        const isUp = it.state === 'UP';
+        const upText = it.holder ? `It is no member. It is ${holderText(it)}.` : `It has been ${stateText(it, now)}.`;
         return {
             title: `${it.label} is ${STATES[it.state].label}.`,
-            subtitle: isUp && !it.reason ? `It has been ${stateText(it, now)}.` : reasonText([it], now),
+            subtitle: it.state === 'UP' && !it.reason ? upText : reasonText([it], now),
         };
     }
     const probe = steps.find(step => step.kind === 'NO_REPLY');
@@ -121,12 +122,12 @@ function listFacts(it, now) {
     const isShown = ([name]) => !name.startsWith('management.') && !['zone', 'region'].includes(name);
     return [
         ['Address', it.service && it.endpoint],
-        ['Node', it.node],
+        [it.holder ? 'Held by' : 'Node', it.node],
         ['Version', it.version],
         ['Our calls', it.calls ? callsText(it.calls) : ''],
         ['Zone', [it.region, it.zone].filter(Boolean).join(', ')],
-        ['Started', `${duration(now - it.started)} ago`],
-        ['Its view', pageOf(it) ?? ''],
+        ['Started', it.holder ? '' : `${duration(now - it.started)} ago`],
+        ['Its view', it.holder ? '' : (pageOf(it) ?? '')],
         ...Object.entries(it.metadata).filter(isShown),
     ].filter(([, value]) => value);
 }

@@ -2,7 +2,7 @@
 
 import { absentState } from '../facts/absent.js';
 import { callsText } from '../facts/calls.js';
-import { shapeOf, stateText } from '../facts/states.js';
+import { holderText, shapeOf, stateText } from '../facts/states.js';
 import { duration } from '../facts/text.js';
 import { drawShape, html } from '../lib/draw.js';
 import { inPlaces, tileName } from './tiles.js';
@@ -92,7 +92,7 @@ function localText(it, { self }, now) {
     return html`
         ${it.label !== it.service && html`<b>${it.label}</b><br />`}
         ${it.port > 0 && html`<a href=${url} target="_blank" rel="noreferrer">${it.endpoint}</a><br />`}
-        <small>${it.version && `${it.version}, `}${it.state === 'UP' ? age : stateText(it, now)}</small>`;
+        <small>${it.version && `${it.version}, `}${it.state === 'UP' ? holderText(it) || age : stateText(it, now)}</small>`;
 }
 
 /**
@@ -100,5 +100,5 @@ function localText(it, { self }, now) {
  * @param {number} now
  */
 function remoteText(it, now) {
-    return html`<b>${it.label}</b><br /><small>${it.endpoint}, ${stateText(it, now)}</small>`;
+    return html`<b>${it.label}</b><br /><small>${it.endpoint}, ${stateText(it, now)}${it.holder && `, ${holderText(it)}`}</small>`;
 }
