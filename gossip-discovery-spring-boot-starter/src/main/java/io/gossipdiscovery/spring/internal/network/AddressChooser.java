@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.internal.network;
 
-import io.gossipdiscovery.internal.seeds.Seeds;
+import io.gossipdiscovery.internal.seeds.ThisMachine;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.spring.internal.settings.InvalidGossipPropertyException;
 
@@ -10,10 +10,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.cloud.commons.util.InetUtils;
 import org.springframework.cloud.commons.util.InetUtilsProperties;
 
-import java.io.IOException;
-import java.net.DatagramSocket;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 
@@ -45,9 +42,7 @@ final class AddressChooser {
                 seeds.stream()
                         .findFirst()
                         .filter(seed -> !isConfigured())
-                        .flatMap(AddressChooser::sourceTowards)
-                        .filter(address -> !address.isLoopback() && !address.isWildcard())
-                        .filter(address -> address.isV4() || !bound.isV4());
+                        .flatMap(seed -> ThisMachine.addressTowards(seed, bound));
         Address chosen = route.orElseGet(this::firstAddress);
         log.info(
                 "Other nodes reach this one at {} ({}). Set gossip.discovery.advertise.address to use"
@@ -61,21 +56,6 @@ final class AddressChooser {
         return inetUtils.isUseOnlySiteLocalInterfaces()
                 || !inetUtils.getIgnoredInterfaces().isEmpty()
                 || !inetUtils.getPreferredNetworks().isEmpty();
-    }
-
-    /**
-     * Returns the local source address of the route to the seed, or empty if there is no route.
-     * Connecting a UDP socket sends no packet.
-     */
-    private static Optional<Address> sourceTowards(String seed) {
-        try (DatagramSocket socket = new DatagramSocket()) {
-            Address address = Seeds.parse(seed).resolve().get(0);
-            socket.connect(new InetSocketAddress(address.inet(), address.port()));
-            return Optional.of(Address.of(socket.getLocalAddress(), 1));
-        } catch (IOException | RuntimeException e) {
-            log.debug("Found no route to seed {}", seed, e);
-            return Optional.empty();
-        }
     }
 
     private Address firstAddress() {

@@ -6,6 +6,7 @@ import io.gossipdiscovery.config.BindConfig;
 import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.config.SecurityMode;
 import io.gossipdiscovery.internal.encryption.EncryptionKey;
+import io.gossipdiscovery.internal.seeds.ThisMachine;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.internal.settings.InvalidGossipPropertyException;
@@ -13,8 +14,6 @@ import io.gossipdiscovery.spring.internal.settings.InvalidGossipPropertyExceptio
 import org.springframework.cloud.commons.util.InetUtilsProperties;
 import org.springframework.util.StringUtils;
 
-import java.net.NetworkInterface;
-import java.net.SocketException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -175,12 +174,7 @@ public final class BindMapping {
 
     /** Returns whether a network interface of this machine has the IP address. */
     public static boolean isThisMachine(Address address) {
-        try {
-            return address.isLoopback()
-                    || NetworkInterface.getByInetAddress(address.inet()) != null;
-        } catch (SocketException e) {
-            return false;
-        }
+        return ThisMachine.has(address);
     }
 
     private static List<Address> literals(List<String> seeds) {
