@@ -4,11 +4,15 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.Api;
 import io.gossipdiscovery.bridge.Bridge;
 import io.gossipdiscovery.bridge.BridgeConfig;
+import io.gossipdiscovery.bridge.internal.consul.ConsulApi;
+import io.gossipdiscovery.bridge.internal.dns.DnsAnswers;
+import io.gossipdiscovery.bridge.internal.dns.DnsServer;
 import io.gossipdiscovery.bridge.internal.http.Connections;
 import io.gossipdiscovery.bridge.internal.http.Gate;
 import io.gossipdiscovery.bridge.internal.http.Handler;
 import io.gossipdiscovery.bridge.internal.http.HttpConnection;
 import io.gossipdiscovery.bridge.internal.http.Refusal;
+import io.gossipdiscovery.bridge.internal.prometheus.PrometheusTargets;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.Counters;
 import io.gossipdiscovery.bridge.internal.runtime.Ports;
@@ -77,9 +81,17 @@ public final class RunningBridge implements Bridge {
         return switch (api) {
             case EUREKA -> serveHttp(api, address, RunningBridge::notFound);
 
-            case CONSUL -> serveHttp(api, address, RunningBridge::notFound);
+            case CONSUL -> {
+                ConsulApi consul = new ConsulApi(context, this::isReady);
+                subscriptions.add(consul.watch());
+                yield serveHttp(api, address, consul);
+            }
 
-            case DNS -> throw new UnsupportedOperationException("dns");
+            case DNS -> {
+                DnsAnswers answers = new DnsAnswers(context, this::isReady);
+                subscriptions.add(answers.watch());
+                yield new DnsServer(context, answers, DnsServer.Limits.STANDARD).listen(address);
+            }
 
             case PROMETHEUS -> serveHttp(api, address, RunningBridge::notFound);
         };
@@ -89,7 +101,8 @@ public final class RunningBridge implements Bridge {
         throw new Refusal(404, "This port serves only /prometheus.");
     }
 
-    private InetSocketAddress serveHttp(Api api, InetSocketAddress address, Handler handler) {
+    private InetSocketAddress serveHttp(Api api, InetSocketAddress address, Handler routes) {
+        Handler handler = new PrometheusTargets(context.node(), this::isReady, routes);
         Gate gate = security.gate(api);
         return Ports.listen(
                 api,

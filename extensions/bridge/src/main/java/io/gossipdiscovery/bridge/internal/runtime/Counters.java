@@ -22,6 +22,10 @@ public final class Counters {
         HTTP_ERRORS,
         /** Queries that got an answer. */
         DNS_QUERIES,
+        /** Queries that were not answered, and connections that were closed, at a limit. */
+        DNS_DROPPED,
+        /** Queries that failed because of a fault in the bridge. */
+        DNS_ERRORS,
         /** Packets that were no valid query. */
         DNS_INVALID
     }

@@ -1,0 +1,267 @@
+package io.gossipdiscovery.bridge.internal.consul;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonPrimitive;
+
+import io.gossipdiscovery.bridge.internal.http.Handler;
+import io.gossipdiscovery.bridge.internal.http.Refusal;
+import io.gossipdiscovery.bridge.internal.http.Request;
+import io.gossipdiscovery.bridge.internal.http.Response;
+import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
+import io.gossipdiscovery.model.Subscription;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Answers the routes of Consul's API that read services.
+ *
+ * <p>A blocking query waits only if its index is the present one. So a client that comes from
+ * another bridge, or from Consul, gets an answer at once.
+ */
+public final class ConsulApi implements Handler {
+    private static final Set<String> STATES = Set.of("any", "passing", "warning", "critical");
+
+    /** The first segments of the routes that Consul has. */
+    private static final Set<String> CONSULS =
+            Set.of(
+                    "acl",
+                    "agent",
+                    "catalog",
+                    "config",
+                    "connect",
+                    "coordinate",
+                    "discovery-chain",
+                    "event",
+                    "health",
+                    "internal",
+                    "kv",
+                    "namespace",
+                    "namespaces",
+                    "operator",
+                    "partition",
+                    "partitions",
+                    "peering",
+                    "peerings",
+                    "query",
+                    "session",
+                    "snapshot",
+                    "status",
+                    "txn");
+
+    private final BridgeContext context;
+    private final BooleanSupplier isReady;
+    private final ConsulJson json;
+    private final Snapshots snapshots =
+            new Snapshots(System.currentTimeMillis(), ThreadLocalRandom.current().nextInt());
+
+    /** The blocking queries by the name of their snapshot. Each has a connection of its own. */
+    private final Map<String, Set<CompletableFuture<Boolean>>> waiting = new HashMap<>();
+
+    /**
+     * What a route answers.
+     *
+     * @param snapshot the name of a service, or {@link Snapshots#ALL}
+     * @param parameters those that only this route has
+     * @param canWait whether Consul has blocking queries for it
+     * @param body writes the instances that match the parameters
+     */
+    private record Read(
+            String snapshot,
+            Set<String> parameters,
+            boolean canWait,
+            Function<Stream<Entry>, String> body) {}
+
+    public ConsulApi(BridgeContext context, BooleanSupplier isReady) {
+        this.context = context;
+        this.isReady = isReady;
+        json = new ConsulJson(context.config().datacenter());
+    }
+
+    /** Begins to answer the blocking queries whose services change. */
+    public Subscription watch() {
+        return context.node().watch(context.node()::catalog, any -> update(), context.loop());
+    }
+
+    private void update() {
+        for (String name : snapshots.update(context.node().catalog(), System.currentTimeMillis())) {
+            List.copyOf(waiting.getOrDefault(name, Set.of())).forEach(it -> it.complete(true));
+        }
+    }
+
+    @Override
+    public CompletableFuture<Response> handle(Request request) {
+        List<String> path = request.path();
+        if (path.size() < 2 || !path.get(0).equals("v1") || !CONSULS.contains(path.get(1))) {
+            throw new Refusal(404, "This port serves Consul's API below /v1, and /prometheus.");
+        }
+        if (!request.method().equals("GET") || path.size() < 3 || path.size() > 4) {
+            throw notSupported(request);
+        }
+        Read read =
+                path.size() == 3
+                        ? read(request)
+                        : read(request, path.get(3).toLowerCase(Locale.ROOT));
+        Query query = Query.of(request, json.datacenter(), read.parameters);
+        requireReady();
+        update();
+        if (!read.canWait || query.index() != snapshots.get(read.snapshot).index) {
+            return CompletableFuture.completedFuture(answer(path, read, query));
+        }
+        CompletableFuture<Boolean> change = change(read.snapshot, query);
+        CompletableFuture<Response> response = change.thenApply(any -> answer(path, read, query));
+        response.whenComplete((any, error) -> change.cancel(false));
+        return response;
+    }
+
+    /**
+     * Returns a future that tells whether the snapshot has changed before the query's time ends.
+     */
+    private CompletableFuture<Boolean> change(String snapshot, Query query) {
+        CompletableFuture<Boolean> change = new CompletableFuture<>();
+        Set<CompletableFuture<Boolean>> all =
+                waiting.computeIfAbsent(snapshot, any -> new LinkedHashSet<>());
+        all.add(change);
+        Future<?> timer =
+                context.loop()
+                        .schedule(
+                                () -> change.complete(false),
+                                query.maxWait().toNanos(),
+                                TimeUnit.NANOSECONDS);
+        change.whenComplete(
+                (any, error) -> {
+                    timer.cancel(false);
+                    all.remove(change);
+                    if (all.isEmpty()) {
+                        waiting.remove(snapshot);
+                    }
+                });
+        return change;
+    }
+
+    private Response answer(List<String> path, Read read, Query query) {
+        requireReady();
+        if (!read.canWait) {
+            return Response.json(read.body.apply(snapshots.get(read.snapshot).entries.stream()));
+        }
+        List<Object> key =
+                List.of(
+                        String.join("/", path).toLowerCase(Locale.ROOT),
+                        query.tags(),
+                        query.onlyPassing());
+        return snapshots
+                .get(read.snapshot)
+                .answer(key, all -> read.body.apply(all.stream().filter(query::matches)));
+    }
+
+    private void requireReady() {
+        if (!isReady.getAsBoolean()) {
+            throw Refusal.notReady();
+        }
+    }
+
+    /** Finds a route without a name. */
+    private Read read(Request request) {
+        String self = context.node().self().address().toString();
+        return switch (route(request)) {
+            case "catalog/services" -> ofAll(all -> json.names(all.toList()).toString());
+            case "catalog/nodes" -> ofAll(this::nodes);
+            case "catalog/datacenters" -> fixed(ConsulJson.texts(List.of(json.datacenter())));
+            case "agent/services" ->
+                    new Read(
+                            Snapshots.ALL,
+                            Set.of(),
+                            false,
+                            all -> json.byId(all.toList()).toString());
+            case "agent/self" -> fixed(json.self(self));
+            case "status/leader" -> fixed(new JsonPrimitive(self));
+            case "status/peers" -> fixed(ConsulJson.texts(List.of(self)));
+            case "health/service", "health/checks", "health/state", "catalog/service" ->
+                    throw new Refusal(400, "The name at the end of the path is missing.");
+            default -> throw notSupported(request);
+        };
+    }
+
+    /** Finds a route that ends with a name. */
+    private Read read(Request request, String name) {
+        return switch (route(request)) {
+            case "health/service" ->
+                    new Read(
+                            name,
+                            Set.of("tag", "passing"),
+                            true,
+                            all -> array(all.map(json::health)));
+            case "health/checks" ->
+                    new Read(name, Set.of(), true, all -> array(all.map(json::check)));
+            case "catalog/service" ->
+                    new Read(name, Set.of("tag"), true, all -> array(all.map(json::catalog)));
+            case "health/state" -> {
+                if (!STATES.contains(name)) {
+                    throw new Refusal(400, "The state must be any, passing, warning or critical.");
+                }
+                yield ofAll(
+                        all ->
+                                array(
+                                        all.filter(
+                                                        it ->
+                                                                name.equals("any")
+                                                                        || name.equals(it.status()))
+                                                .map(json::check)));
+            }
+            default -> throw notSupported(request);
+        };
+    }
+
+    private static String route(Request request) {
+        return request.path().get(1) + "/" + request.path().get(2);
+    }
+
+    private static Read ofAll(Function<Stream<Entry>, String> body) {
+        return new Read(Snapshots.ALL, Set.of(), true, body);
+    }
+
+    private static Read fixed(JsonElement body) {
+        return new Read(Snapshots.ALL, Set.of(), false, any -> body.toString());
+    }
+
+    private String nodes(Stream<Entry> all) {
+        Set<String> names = new HashSet<>();
+        return array(all.filter(it -> names.add(it.node())).map(json::node));
+    }
+
+    private static String array(Stream<? extends JsonElement> elements) {
+        return elements.map(JsonElement::toString).collect(Collectors.joining(",", "[", "]"));
+    }
+
+    private static Refusal notSupported(Request request) {
+        String area = request.path().get(1);
+        boolean isRegistration = !request.method().equals("GET") && area.matches("agent|catalog");
+        String reason;
+        if (isRegistration) {
+            reason =
+                    "This bridge does not register by Consul's API: switch the client's registration off, and start the program with `gossip run`.";
+        } else if (area.matches("agent|catalog|health|status")) {
+            reason =
+                    "This bridge does not have this route: read instances with GET /v1/health/service/NAME.";
+        } else {
+            reason =
+                    "This bridge only lists services and has no /v1/"
+                            + area
+                            + ": switch that feature off in the client, or keep Consul for it.";
+        }
+        return new Refusal(501, reason);
+    }
+}

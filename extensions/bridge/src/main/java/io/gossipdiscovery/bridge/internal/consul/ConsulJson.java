@@ -1,0 +1,143 @@
+package io.gossipdiscovery.bridge.internal.consul;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.routing.Route;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+
+/** Writes instances with the names and types of Consul's fields. */
+record ConsulJson(String datacenter) {
+    /** Returns an element of {@code health/service}. */
+    JsonObject health(Entry entry) {
+        JsonArray checks = new JsonArray();
+        checks.add(check(entry));
+        JsonObject json = new JsonObject();
+        json.add("Node", node(entry));
+        json.add("Service", service(entry));
+        json.add("Checks", checks);
+        return json;
+    }
+
+    /** Returns an element of {@code catalog/service}. */
+    JsonObject catalog(Entry entry) {
+        JsonObject json = node(entry);
+        json.add("NodeMeta", json.remove("Meta"));
+        JsonObject service = service(entry);
+        json.add("ServiceName", service.remove("Service"));
+        service.entrySet().forEach(it -> json.add("Service" + it.getKey(), it.getValue()));
+        return json;
+    }
+
+    JsonObject node(Entry entry) {
+        JsonObject json = new JsonObject();
+        json.addProperty("ID", uuid(entry.node()));
+        json.addProperty("Node", entry.node());
+        json.addProperty("Address", entry.address());
+        json.addProperty("Datacenter", datacenter);
+        json.add("TaggedAddresses", new JsonObject());
+        json.add("Meta", new JsonObject());
+        return json;
+    }
+
+    private static JsonObject service(Entry entry) {
+        JsonObject weights = new JsonObject();
+        weights.addProperty("Passing", 1);
+        weights.addProperty("Warning", 1);
+        JsonObject json = new JsonObject();
+        json.addProperty("ID", entry.instance().id());
+        json.addProperty("Service", entry.service());
+        json.add("Tags", texts(Tags.of(entry.instance())));
+        json.addProperty("Address", entry.address());
+        json.add("Meta", meta(entry.instance()));
+        json.addProperty("Port", entry.instance().port());
+        json.add("Weights", weights);
+        json.addProperty("EnableTagOverride", false);
+        return json;
+    }
+
+    private static JsonObject meta(Instance instance) {
+        JsonObject json = new JsonObject();
+        if (!instance.version().isEmpty()) {
+            json.addProperty("version", instance.version());
+        }
+        instance.metadata().entrySet().stream()
+                .filter(it -> !Tags.isTag(it.getKey()))
+                .forEach(it -> json.addProperty(it.getKey(), it.getValue()));
+        json.addProperty("secure", Boolean.toString(instance.secure())); // Spring reads this
+        return json;
+    }
+
+    /**
+     * Returns the check of an instance. It has all that Traefik uses, because Traefik reads the
+     * services again only if the checks differ.
+     */
+    JsonObject check(Entry entry) {
+        Route.Reason reason = entry.leftOut();
+        JsonObject json = new JsonObject();
+        json.addProperty("Node", entry.node());
+        json.addProperty("CheckID", "service:" + entry.instance().id());
+        json.addProperty("Name", "Service '" + entry.service() + "' check");
+        json.addProperty("Status", entry.status());
+        json.addProperty("Notes", "");
+        json.addProperty("Output", reason == null ? "" : "Gets no calls: " + reason.text());
+        json.addProperty("ServiceID", entry.instance().id());
+        json.addProperty("ServiceName", entry.service());
+        json.add("ServiceTags", texts(Tags.of(entry.instance())));
+        return json;
+    }
+
+    /** Returns {@code catalog/services}: the tags of each service. */
+    JsonObject names(List<Entry> entries) {
+        Map<String, Set<String>> tags = new TreeMap<>();
+        for (Entry entry : entries) {
+            tags.computeIfAbsent(entry.service(), any -> new TreeSet<>())
+                    .addAll(Tags.of(entry.instance()));
+        }
+        JsonObject json = new JsonObject();
+        tags.forEach((service, all) -> json.add(service, texts(all)));
+        return json;
+    }
+
+    /** Returns {@code agent/services}: all instances by id, which is extended if it repeats. */
+    JsonObject byId(List<Entry> entries) {
+        JsonObject json = new JsonObject();
+        for (Entry entry : entries) {
+            String id = entry.instance().id();
+            String key = json.has(id) ? entry.node() + "/" + entry.service() + "/" + id : id;
+            json.add(key, service(entry));
+        }
+        return json;
+    }
+
+    /** Returns {@code agent/self}. */
+    JsonObject self(String name) {
+        JsonObject config = new JsonObject();
+        config.addProperty("Datacenter", datacenter);
+        config.addProperty("NodeName", name);
+        config.addProperty("NodeID", uuid(name));
+        JsonObject json = new JsonObject();
+        json.add("Config", config);
+        return json;
+    }
+
+    static JsonElement texts(Collection<String> texts) {
+        JsonArray json = new JsonArray();
+        texts.forEach(json::add);
+        return json;
+    }
+
+    private static String uuid(String name) {
+        return UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString();
+    }
+}

@@ -1,0 +1,136 @@
+package io.gossipdiscovery.bridge.internal.consul;
+
+import io.gossipdiscovery.bridge.internal.http.Refusal;
+import io.gossipdiscovery.bridge.internal.http.Request;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * The parameters of a request.
+ *
+ * @param index the index of the client's last answer, or 0
+ * @param maxWait how long the answer may wait for another index
+ * @param tags in lower case. An instance needs all of them
+ */
+record Query(long index, Duration maxWait, Set<String> tags, boolean onlyPassing) {
+    private static final Duration DEFAULT_WAIT = Duration.ofMinutes(5);
+
+    /** Maximum time that an answer waits, as in Consul. A longer time is cut. */
+    private static final Duration MAX_WAIT = Duration.ofMinutes(10);
+
+    /** The parameters that each route accepts. Most choose among Consul's servers and caches. */
+    private static final Set<String> COMMON =
+            Set.of(
+                    "index",
+                    "wait",
+                    "dc",
+                    "token",
+                    "stale",
+                    "max_stale",
+                    "consistent",
+                    "leader",
+                    "cached",
+                    "pretty");
+
+    /** The parameters that some clients always send, and that mean nothing without a value. */
+    private static final Set<String> MAY_BE_EMPTY =
+            Set.of("filter", "near", "node-meta", "ns", "partition", "peer", "tag");
+
+    private static final Pattern TIME =
+            Pattern.compile("(\\d{1,18}(?:\\.\\d{1,18})?)(ns|us|µs|ms|s|m|h)");
+    private static final Map<String, Double> NANOS =
+            Map.of("ns", 1.0, "us", 1e3, "µs", 1e3, "ms", 1e6, "s", 1e9, "m", 60e9, "h", 3600e9);
+
+    /**
+     * Reads the parameters, or throws a {@link Refusal}.
+     *
+     * @param more the parameters that only this route has
+     */
+    static Query of(Request request, String datacenter, Set<String> more) {
+        request.query().forEach((name, values) -> values.forEach(it -> check(name, it, more)));
+        for (String header : List.of("X-Consul-Namespace", "X-Consul-Partition")) {
+            if (!request.header(header).isEmpty()) {
+                throw new Refusal(
+                        400, "This bridge does not support " + header + ": leave it out.");
+            }
+        }
+        Query query =
+                new Query(
+                        index(request.parameter("index")),
+                        maxWait(request.parameter("wait")),
+                        request.query().getOrDefault("tag", List.of()).stream()
+                                .filter(tag -> !tag.isEmpty())
+                                .map(tag -> tag.toLowerCase(Locale.ROOT))
+                                .collect(Collectors.toSet()),
+                        onlyPassing(request.parameter("passing")));
+        for (String asked : request.query().getOrDefault("dc", List.of())) {
+            if (!asked.isEmpty() && !asked.equalsIgnoreCase(datacenter)) {
+                throw new Refusal(500, "No path to datacenter"); // clients know Consul's words
+            }
+        }
+        return query;
+    }
+
+    private static void check(String name, String value, Set<String> more) {
+        boolean isAccepted =
+                COMMON.contains(name)
+                        || more.contains(name)
+                        || MAY_BE_EMPTY.contains(name) && value.isEmpty()
+                        // grpc-consul-resolver always sends this. All instances are equally near.
+                        || name.equals("near") && value.equals("_agent");
+        if (!isAccepted) {
+            String shown =
+                    name.matches("[\\w-]{1,32}") ? "the parameter '" + name + "'" : "a parameter";
+            throw new Refusal(
+                    400, "This bridge does not support " + shown + " here: leave it out.");
+        }
+    }
+
+    private static long index(@Nullable String text) {
+        try {
+            return text == null || text.isEmpty() ? 0 : Long.parseUnsignedLong(text);
+        } catch (NumberFormatException e) {
+            throw new Refusal(400, "Invalid index: send the X-Consul-Index of the last answer.");
+        }
+    }
+
+    /** Reads a duration as Go writes it, such as {@code 1m30s}. */
+    static Duration maxWait(@Nullable String text) {
+        if (text == null || text.equals("0")) {
+            return DEFAULT_WAIT;
+        }
+        double nanos = 0;
+        Matcher part = TIME.matcher(text);
+        for (int at = 0; at < text.length(); at = part.end()) {
+            if (!part.region(at, text.length()).lookingAt()) {
+                throw new Refusal(400, "Invalid wait time: write one such as 500ms, 30s or 5m.");
+            }
+            nanos += Double.parseDouble(part.group(1)) * NANOS.getOrDefault(part.group(2), 0.0);
+        }
+        return nanos == 0
+                ? DEFAULT_WAIT
+                : Duration.ofNanos(Math.min((long) nanos, MAX_WAIT.toNanos()));
+    }
+
+    private static boolean onlyPassing(@Nullable String text) {
+        return switch (text == null ? "false" : text.toLowerCase(Locale.ROOT)) {
+            case "", "1", "t", "true" -> true;
+            case "0", "f", "false" -> false;
+            default -> throw new Refusal(400, "Invalid value for ?passing: write true or false.");
+        };
+    }
+
+    boolean matches(Entry entry) {
+        return (!onlyPassing || entry.isPassing())
+                && tags.stream().allMatch(tag -> Tags.has(entry.instance(), tag));
+    }
+}

@@ -1,0 +1,37 @@
+package io.gossipdiscovery.bridge.internal.consul;
+
+import io.gossipdiscovery.bridge.internal.http.Response;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/** The instances of one service or of all at one index, and the answers that were made of them. */
+final class Snapshot {
+    /** Maximum number of kept answers. At the limit, all are made again when they are needed. */
+    private static final int MAX_ANSWERS = 16;
+
+    final long index;
+    final List<Entry> entries;
+    private final Map<Object, Response> answers = new HashMap<>();
+
+    Snapshot(long index, List<Entry> entries) {
+        this.index = index;
+        this.entries = entries;
+    }
+
+    /** Returns the same answer for equal keys. */
+    Response answer(Object key, Function<List<Entry>, String> json) {
+        if (answers.size() >= MAX_ANSWERS && !answers.containsKey(key)) {
+            answers.clear();
+        }
+        return answers.computeIfAbsent(
+                key,
+                any ->
+                        Response.json(json.apply(entries))
+                                .withHeader("X-Consul-Index", Long.toString(index))
+                                .withHeader("X-Consul-KnownLeader", "true")
+                                .withHeader("X-Consul-LastContact", "0"));
+    }
+}

@@ -1,0 +1,290 @@
+package io.gossipdiscovery.bridge.internal.dns;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
+import io.gossipdiscovery.bridge.internal.runtime.Counters.Count;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.Subscription;
+
+import org.jspecify.annotations.Nullable;
+import org.xbill.DNS.AAAARecord;
+import org.xbill.DNS.ARecord;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Flags;
+import org.xbill.DNS.Header;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.OPTRecord;
+import org.xbill.DNS.Opcode;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.SOARecord;
+import org.xbill.DNS.SRVRecord;
+import org.xbill.DNS.Section;
+import org.xbill.DNS.Type;
+
+import java.io.IOException;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BooleanSupplier;
+
+/** Makes the answer to a DNS packet. Never asks another server for a client. */
+public final class DnsAnswers {
+    private static final long TTL_SECONDS = 1;
+
+    /** The size of an answer by UDP that every client accepts. */
+    private static final int MIN_BYTES = 512;
+
+    /** The bytes of a record before its data, if its name points to the question. */
+    private static final int RECORD_BYTES = 12;
+
+    /** The way of a query, and the maximum size of its answer. Further records are left out. */
+    public enum Transport {
+        /** Needs no fragments, and gives little to somebody who forges the sender's address. */
+        UDP(1232),
+        /** The size that HAProxy's usual configuration for Consul asks for. */
+        UDP_ON_LOOPBACK(8192),
+        TCP(65_535);
+
+        final int maxBytes;
+
+        Transport(int maxBytes) {
+            this.maxBytes = maxBytes;
+        }
+    }
+
+    private final BridgeContext context;
+    private final BooleanSupplier isReady;
+    private final Zone zone;
+    private final HostAddresses hosts = new HostAddresses(InetAddress::getByName);
+    private final Name domain;
+    private final SOARecord soa;
+
+    public DnsAnswers(BridgeContext context, BooleanSupplier isReady) {
+        this.context = context;
+        this.isReady = isReady;
+        zone = new Zone(context.node(), context.config().datacenter());
+        domain = Name.fromConstantString(context.config().domain() + ".");
+        soa =
+                new SOARecord(
+                        domain,
+                        DClass.IN,
+                        TTL_SECONDS,
+                        name("ns"),
+                        name("hostmaster"),
+                        1,
+                        3600,
+                        600,
+                        86_400,
+                        TTL_SECONDS);
+    }
+
+    /** Begins to look up the host names of instances before a client asks for them. */
+    public Subscription watch() {
+        GossipDiscovery node = context.node();
+        Subscription watcher =
+                node.watch(
+                        node::catalog,
+                        catalog -> {
+                            Set<String> all = new HashSet<>();
+                            for (String service : catalog.services()) {
+                                node.route(service).instances().forEach(it -> all.add(it.host()));
+                            }
+                            hosts.keep(all, System.nanoTime());
+                        },
+                        context.loop());
+        return () -> {
+            watcher.close();
+            hosts.close();
+        };
+    }
+
+    /** Returns the answer, or null if the packet is too short or is an answer itself. */
+    public byte @Nullable [] answer(byte[] packet, Transport transport) {
+        Header header = header(packet);
+        if (header == null || header.getFlag(Flags.QR)) {
+            context.counters().add(Count.DNS_INVALID);
+            return null;
+        }
+        Message answer = new Message(header.getID());
+        answer.getHeader().setFlag(Flags.QR);
+        answer.getHeader().setOpcode(header.getOpcode());
+        if (header.getFlag(Flags.RD)) {
+            answer.getHeader().setFlag(Flags.RD);
+        }
+        Message query = parse(header, packet);
+        if (query == null) {
+            context.counters().add(Count.DNS_INVALID);
+            answer.getHeader()
+                    .setRcode(header.getOpcode() == Opcode.QUERY ? Rcode.FORMERR : Rcode.NOTIMP);
+            return answer.toWire();
+        }
+        context.counters().add(Count.DNS_QUERIES);
+        answer.addRecord(query.getQuestion(), Section.QUESTION);
+        OPTRecord edns = query.getOPT();
+        int maxBytes = maxBytes(edns, transport);
+        if (edns != null) {
+            // Version 0 is the only one. The upper bits of BADVERS are in this record (RFC 6891).
+            int upperBits = edns.getVersion() == 0 ? 0 : Rcode.BADVERS >> 4;
+            answer.addRecord(
+                    new OPTRecord(Transport.UDP.maxBytes, upperBits, 0), Section.ADDITIONAL);
+        }
+        if (edns == null || edns.getVersion() == 0) {
+            answer.getHeader().setRcode(fill(answer, maxBytes));
+        }
+        if (transport == Transport.TCP) {
+            answer.getHeader().unsetFlag(Flags.TC); // the client has no better way to ask
+        }
+        return answer.toWire(maxBytes); // leaves out additional records that do not fit
+    }
+
+    private static @Nullable Header header(byte[] packet) {
+        try {
+            return new Header(packet);
+        } catch (IOException e) {
+            return null;
+        }
+    }
+
+    /** Returns null unless the packet has one question, and no other record than that of EDNS. */
+    private static @Nullable Message parse(Header header, byte[] packet) {
+        int additional = header.getCount(Section.ADDITIONAL);
+        if (header.getOpcode() != Opcode.QUERY
+                || header.getCount(Section.QUESTION) != 1
+                || header.getCount(Section.ANSWER) + header.getCount(Section.AUTHORITY) > 0
+                || additional > 1) {
+            return null;
+        }
+        try {
+            Message query = new Message(packet);
+            return query.getQuestion() != null && (additional == 0 || query.getOPT() != null)
+                    ? query
+                    : null;
+        } catch (IOException | RuntimeException e) { // dnsjava throws both for bad records
+            return null;
+        }
+    }
+
+    private static int maxBytes(@Nullable OPTRecord edns, Transport transport) {
+        if (transport == Transport.TCP) {
+            return transport.maxBytes;
+        }
+        int offered = edns == null ? MIN_BYTES : Math.max(MIN_BYTES, edns.getPayloadSize());
+        return Math.min(offered, transport.maxBytes);
+    }
+
+    /** Adds the records for the question, and returns the response code. */
+    private int fill(Message answer, int maxBytes) {
+        Record question = answer.getQuestion();
+        Name name = question.getName();
+        int type = question.getType();
+        if (!name.subdomain(domain)
+                || question.getDClass() != DClass.IN
+                || type == Type.AXFR
+                || type == Type.IXFR) {
+            return Rcode.REFUSED;
+        }
+        if (!isReady.getAsBoolean()) {
+            return Rcode.SERVFAIL;
+        }
+        Zone.Found found = zone.find(labels(name));
+        if (found instanceof Zone.Instances instances) {
+            List<InetSocketAddress> addresses = addresses(instances.all());
+            if (addresses.isEmpty()) {
+                return Rcode.SERVFAIL; // no host name has an address yet
+            }
+            addInstances(answer, addresses, maxBytes);
+        } else if (found instanceof Zone.Address it && isAsked(type, it.address())) {
+            answer.addRecord(record(name, it.address()), Section.ANSWER);
+        } else if (name.equals(domain) && type == Type.SOA) {
+            answer.addRecord(soa, Section.ANSWER);
+        }
+        answer.getHeader().setFlag(Flags.AA);
+        if (answer.getHeader().getCount(Section.ANSWER) == 0) {
+            answer.addRecord(soa, Section.AUTHORITY);
+        }
+        return found == Zone.Nothing.UNKNOWN ? Rcode.NXDOMAIN : Rcode.NOERROR;
+    }
+
+    private List<String> labels(Name name) {
+        List<String> labels = new ArrayList<>();
+        for (int i = 0; i < name.labels() - domain.labels(); i++) {
+            byte[] label = name.getLabel(i); // the first byte is the length
+            labels.add(
+                    new String(label, 1, label.length - 1, StandardCharsets.UTF_8)
+                            .toLowerCase(Locale.ROOT));
+        }
+        return labels;
+    }
+
+    /** Returns the known addresses in random order. */
+    private List<InetSocketAddress> addresses(List<Instance> instances) {
+        long now = System.nanoTime();
+        List<InetSocketAddress> all = new ArrayList<>();
+        for (Instance instance : instances) {
+            InetAddress address = hosts.get(instance.host(), now);
+            if (address != null) {
+                all.add(new InetSocketAddress(address, instance.port()));
+            }
+        }
+        Collections.shuffle(all, ThreadLocalRandom.current());
+        return all;
+    }
+
+    /** Adds as many records as fit. dnsjava would send all or none, but HAProxy uses a part. */
+    private void addInstances(Message answer, List<InetSocketAddress> instances, int maxBytes) {
+        Name name = answer.getQuestion().getName();
+        int type = answer.getQuestion().getType();
+        int room = maxBytes - answer.toWire().length;
+        Set<InetAddress> addresses = new HashSet<>();
+        Set<InetSocketAddress> added = new HashSet<>();
+        for (InetSocketAddress instance : instances) {
+            InetAddress address = instance.getAddress();
+            boolean isNew = addresses.add(address);
+            Record record;
+            if (type == Type.SRV && added.add(instance)) {
+                Name target = name(HexFormat.of().formatHex(address.getAddress()) + ".addr");
+                record =
+                        new SRVRecord(
+                                name, DClass.IN, TTL_SECONDS, 1, 1, instance.getPort(), target);
+            } else if (isNew && isAsked(type, address)) {
+                record = record(name, address);
+            } else {
+                continue;
+            }
+            room -= RECORD_BYTES + record.rdataToWireCanonical().length;
+            if (room < 0) {
+                answer.getHeader().setFlag(Flags.TC);
+                return;
+            }
+            answer.addRecord(record, Section.ANSWER);
+            if (isNew && record instanceof SRVRecord srv) {
+                answer.addRecord(record(srv.getTarget(), address), Section.ADDITIONAL);
+            }
+        }
+    }
+
+    private static boolean isAsked(int type, InetAddress address) {
+        return type == Type.ANY || type == (address instanceof Inet4Address ? Type.A : Type.AAAA);
+    }
+
+    private static Record record(Name name, InetAddress address) {
+        return address instanceof Inet4Address
+                ? new ARecord(name, DClass.IN, TTL_SECONDS, address)
+                : new AAAARecord(name, DClass.IN, TTL_SECONDS, address);
+    }
+
+    private Name name(String labels) {
+        return Name.fromConstantString(labels + "." + context.config().domain() + ".");
+    }
+}

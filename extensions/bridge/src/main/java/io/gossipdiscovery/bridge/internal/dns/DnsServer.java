@@ -1,0 +1,205 @@
+package io.gossipdiscovery.bridge.internal.dns;
+
+import io.gossipdiscovery.bridge.Api;
+import io.gossipdiscovery.bridge.BridgeSettingException;
+import io.gossipdiscovery.bridge.internal.dns.DnsAnswers.Transport;
+import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
+import io.gossipdiscovery.bridge.internal.runtime.Counters.Count;
+import io.gossipdiscovery.bridge.internal.runtime.Ports;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.FixedRecvByteBufAllocator;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.socket.DatagramPacket;
+import io.netty.channel.socket.nio.NioDatagramChannel;
+import io.netty.handler.codec.DecoderException;
+import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+
+/** Serves DNS by UDP and TCP on one port. */
+public final class DnsServer {
+    private static final Logger log = LoggerFactory.getLogger(DnsServer.class);
+
+    /** Maximum size of a query by TCP. A larger one closes the connection. */
+    private static final int MAX_QUERY_BYTES = 2048;
+
+    /** Maximum bytes that are read from a connection before the others get their turn. */
+    private static final int READ_BYTES = 512;
+
+    /** Maximum number of free UDP ports that are tried until one is free for TCP, too. */
+    private static final int MAX_ATTEMPTS = 20;
+
+    /**
+     * The limits of TCP.
+     *
+     * @param connections at the limit, the connection with the oldest query is closed
+     * @param unsentBytes bytes of answers that clients have not read. Above the limit, a connection
+     *     is closed if its answer must wait
+     * @param idleTime time for the next complete query. Then the connection is closed
+     */
+    public record Limits(int connections, long unsentBytes, Duration idleTime) {
+        public static final Limits STANDARD = new Limits(512, 4 << 20, Duration.ofSeconds(30));
+    }
+
+    private final BridgeContext context;
+    private final DnsAnswers answers;
+    private final Limits limits;
+
+    /** The connections. The one with the oldest query is first. */
+    private final Set<Channel> connections = new LinkedHashSet<>();
+
+    private long unsentBytes;
+
+    public DnsServer(BridgeContext context, DnsAnswers answers, Limits limits) {
+        this.context = context;
+        this.answers = answers;
+        this.limits = limits;
+    }
+
+    /** Opens both ports and returns their address. Do not call it on the event loop. */
+    public InetSocketAddress listen(InetSocketAddress address) {
+        for (int attempt = 1; ; attempt++) {
+            ChannelFuture udp =
+                    new Bootstrap()
+                            .group(context.loop())
+                            .channel(NioDatagramChannel.class)
+                            .handler(new Udp())
+                            .bind(address);
+            InetSocketAddress bound = Ports.await(Api.DNS, address, udp);
+            try {
+                return Ports.listen(Api.DNS, bound, context.loop(), this::accept);
+            } catch (BridgeSettingException e) {
+                udp.channel().close();
+                if (address.getPort() != 0 || attempt == MAX_ATTEMPTS) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private final class Udp extends SimpleChannelInboundHandler<DatagramPacket> {
+        @Override
+        protected void channelRead0(ChannelHandlerContext channel, DatagramPacket packet) {
+            if (!channel.channel().isWritable()) {
+                context.counters().add(Count.DNS_DROPPED);
+                return;
+            }
+            boolean isLocal = packet.sender().getAddress().isLoopbackAddress();
+            byte[] answer =
+                    answers.answer(
+                            ByteBufUtil.getBytes(packet.content()),
+                            isLocal ? Transport.UDP_ON_LOOPBACK : Transport.UDP);
+            if (answer != null) {
+                channel.writeAndFlush(
+                        new DatagramPacket(Unpooled.wrappedBuffer(answer), packet.sender()));
+            }
+        }
+
+        @Override
+        public void exceptionCaught(ChannelHandlerContext channel, Throwable cause) {
+            count(cause);
+        }
+    }
+
+    private void accept(Channel channel) {
+        if (connections.size() >= limits.connections) {
+            drop(connections.iterator().next());
+        }
+        channel.config().setRecvByteBufAllocator(new FixedRecvByteBufAllocator(READ_BYTES));
+        Tcp tcp = new Tcp(channel);
+        channel.pipeline()
+                .addLast(new LengthFieldBasedFrameDecoder(MAX_QUERY_BYTES, 0, 2, 0, 2), tcp);
+        tcp.awaitQuery();
+        channel.closeFuture().addListener(closed -> tcp.forget());
+    }
+
+    private final class Tcp extends SimpleChannelInboundHandler<ByteBuf> {
+        private final Channel channel;
+        private @Nullable Future<?> timeout;
+
+        Tcp(Channel channel) {
+            this.channel = channel;
+        }
+
+        void awaitQuery() {
+            forget();
+            connections.add(channel);
+            Runnable close = channel::close;
+            timeout =
+                    context.loop().schedule(close, limits.idleTime.toNanos(), TimeUnit.NANOSECONDS);
+        }
+
+        void forget() {
+            connections.remove(channel);
+            if (timeout != null) {
+                timeout.cancel(false);
+            }
+        }
+
+        @Override
+        protected void channelRead0(ChannelHandlerContext unused, ByteBuf query) {
+            byte[] answer =
+                    channel.isActive()
+                            ? answers.answer(ByteBufUtil.getBytes(query), Transport.TCP)
+                            : null;
+            if (answer == null) {
+                channel.close();
+                return;
+            }
+            awaitQuery();
+            ChannelFuture written =
+                    channel.writeAndFlush(
+                            channel.alloc()
+                                    .buffer(2 + answer.length)
+                                    .writeShort(answer.length)
+                                    .writeBytes(answer));
+            if (!written.isDone()) {
+                int bytes = Math.max(answer.length, READ_BYTES); // a small one needs memory, too
+                unsentBytes += bytes;
+                written.addListener(done -> unsentBytes -= bytes);
+                if (unsentBytes > limits.unsentBytes) {
+                    drop(channel);
+                }
+            }
+        }
+
+        @Override
+        public void exceptionCaught(ChannelHandlerContext unused, Throwable cause) {
+            count(cause);
+            channel.close();
+        }
+    }
+
+    private void drop(Channel channel) {
+        context.counters().add(Count.DNS_DROPPED);
+        connections.remove(channel);
+        channel.close();
+    }
+
+    private void count(Throwable cause) {
+        if (cause instanceof DecoderException) {
+            context.counters().add(Count.DNS_INVALID);
+        } else if (!(cause instanceof IOException)
+                && context.counters().add(Count.DNS_ERRORS) == 1) {
+            log.error(
+                    "The bridge could not answer a DNS query. Further cases are only counted",
+                    cause);
+        }
+    }
+}

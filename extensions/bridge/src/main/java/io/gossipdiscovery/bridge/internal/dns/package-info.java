@@ -1,0 +1,5 @@
+/** DNS with Consul's names. */
+@NullMarked
+package io.gossipdiscovery.bridge.internal.dns;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** The targets for Prometheus. */
+@NullMarked
+package io.gossipdiscovery.bridge.internal.prometheus;
+
+import org.jspecify.annotations.NullMarked;
