@@ -13,7 +13,7 @@
     <artifactId>gossip-discovery-cli</artifactId>
 
     <name>gossip-discovery-cli</name>
-    <description>The command line: one executable jar that reads a cluster without joining it.</description>
+    <description>The command line: one executable jar that reads a cluster, and lets other programs join it.</description>
 
     <properties>
         <automatic.module.name>io.gossipdiscovery.cli</automatic.module.name>
@@ -28,6 +28,10 @@
             <artifactId>gossip-discovery-core</artifactId>
         </dependency>
         <dependency>
+            <groupId>io.gossipdiscovery</groupId>
+            <artifactId>gossip-discovery-bridge</artifactId>
+        </dependency>
+        <dependency>
             <groupId>info.picocli</groupId>
             <artifactId>picocli</artifactId>
             <version>${picocli.version}</version>
@@ -39,11 +43,6 @@
         <dependency>
             <groupId>org.jspecify</groupId>
             <artifactId>jspecify</artifactId>
-        </dependency>
-        <!-- Errors go to the user as one line, not to a log. -->
-        <dependency>
-            <groupId>org.slf4j</groupId>
-            <artifactId>slf4j-nop</artifactId>
         </dependency>
 
         <dependency>
@@ -68,10 +67,6 @@
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-failsafe-plugin</artifactId>
-                <configuration>
-                    <!-- The tests start nodes, and gossip.jar has no Netty. -->
-                    <classesDirectory>${project.build.outputDirectory}</classesDirectory>
-                </configuration>
             </plugin>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
@@ -83,12 +78,6 @@
                             <goal>shade</goal>
                         </goals>
                         <configuration>
-                            <!-- The command line starts no node, and reads with the sockets of the JDK. -->
-                            <artifactSet>
-                                <excludes>
-                                    <exclude>io.netty:*</exclude>
-                                </excludes>
-                            </artifactSet>
                             <createDependencyReducedPom>false</createDependencyReducedPom>
                             <filters>
                                 <filter>
@@ -98,13 +87,34 @@
                                         <exclude>META-INF/maven/**</exclude>
                                         <exclude>META-INF/versions/**</exclude>
                                         <exclude>META-INF/native-image/**</exclude>
+                                        <exclude>META-INF/INDEX.LIST</exclude>
+                                        <exclude>META-INF/io.netty.versions.properties</exclude>
                                         <exclude>module-info.class</exclude>
+                                        <!-- They name classes that are left out, or that need other libraries. -->
+                                        <exclude>META-INF/services/java.*</exclude>
+                                        <exclude>META-INF/services/sun.*</exclude>
+                                        <exclude>META-INF/services/reactor.*</exclude>
+                                        <exclude>META-INF/spring*/**</exclude>
+                                        <exclude>io/gossipdiscovery/spring/**</exclude>
                                         <!-- META-INF/THIRD-PARTY.txt has these. JarIT checks that it is complete. -->
                                         <exclude>META-INF/LICENSE.txt</exclude>
                                     </excludes>
                                 </filter>
                                 <filter>
                                     <artifact>io.gossipdiscovery:gossip-discovery-core</artifact>
+                                    <excludes>
+                                        <exclude>META-INF/LICENSE</exclude>
+                                    </excludes>
+                                </filter>
+                                <filter>
+                                    <artifact>io.gossipdiscovery:gossip-discovery-bridge</artifact>
+                                    <excludes>
+                                        <exclude>META-INF/LICENSE</exclude>
+                                        <exclude>META-INF/THIRD-PARTY.txt</exclude>
+                                    </excludes>
+                                </filter>
+                                <filter>
+                                    <artifact>dnsjava:dnsjava</artifact>
                                     <excludes>
                                         <exclude>META-INF/LICENSE</exclude>
                                     </excludes>

@@ -6,6 +6,9 @@ import com.google.gson.GsonBuilder;
 import io.gossipdiscovery.cli.ClusterCommand.Answer;
 import io.gossipdiscovery.cli.internal.Cluster;
 import io.gossipdiscovery.cli.internal.Ports;
+import io.gossipdiscovery.cli.node.AgentCommand;
+import io.gossipdiscovery.cli.node.RunCommand;
+import io.gossipdiscovery.cli.node.SharedOptions;
 import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.internal.common.Printable;
 import io.gossipdiscovery.model.Address;
@@ -16,6 +19,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -29,7 +33,7 @@ import java.util.regex.Pattern;
 /** The program: options that all commands share, output and exit codes. */
 @Command(
         name = "gossip",
-        description = "Shows a gossip-discovery cluster, and checks facts about it.",
+        description = "Shows a gossip-discovery cluster, and lets other programs join it.",
         scope = ScopeType.INHERIT,
         versionProvider = Gossip.Version.class,
         sortOptions = false,
@@ -44,7 +48,7 @@ import java.util.regex.Pattern;
             "",
             "If the cluster has a key, set it in the environment variable",
             Gossip.KEY_VARIABLE + ", or use --key-file.",
-            "A read-only key is enough."
+            "A read-only key is enough, except for agent and run."
         },
         subcommands = {
             MembersCommand.class,
@@ -56,9 +60,11 @@ import java.util.regex.Pattern;
             ReachCommand.class,
             WaitCommand.class,
             DebugCommand.class,
-            ReadOnlyKeyCommand.class
+            ReadOnlyKeyCommand.class,
+            AgentCommand.class,
+            RunCommand.class
         })
-public final class Gossip implements Callable<Integer> {
+public final class Gossip implements Callable<Integer>, SharedOptions {
     static final String KEY_VARIABLE = Cluster.KEY_VARIABLE;
 
     private static final int WRONG_USAGE = 2;
@@ -71,6 +77,9 @@ public final class Gossip implements Callable<Integer> {
 
     /** A key of the cluster, which a user may give as an argument by mistake. */
     private static final Pattern KEY = Pattern.compile("[A-Za-z0-9+/]{43}=");
+
+    /** The user and password in a URL. */
+    private static final Pattern PASSWORD = Pattern.compile("//\\S*@");
 
     private final Map<String, String> environment;
 
@@ -129,10 +138,17 @@ public final class Gossip implements Callable<Integer> {
     /**
      * Creates the program.
      *
-     * @param environment the environment variables, of which it reads only the key
+     * @param environment the environment variables, of which it reads only the secrets
      */
     static CommandLine commandLine(Map<String, String> environment) {
-        return new CommandLine(new Gossip(environment))
+        CommandLine program =
+                new CommandLine(new Gossip(environment)) {
+                    @Override
+                    public ParseResult parseArgs(String... arguments) {
+                        return super.parseArgs(withoutFilesAfterOptions(arguments));
+                    }
+                };
+        return program
                 .registerConverter(Address.class, it -> Address.parse(Ports.withPort(it)))
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setParameterExceptionHandler(
@@ -151,6 +167,18 @@ public final class Gossip implements Callable<Integer> {
                             }
                             throw e;
                         });
+    }
+
+    /** Keeps picocli from reading an {@code @file} after {@code --}. It removes the added sign. */
+    private static String[] withoutFilesAfterOptions(String[] arguments) {
+        String[] escaped = arguments.clone();
+        int end = List.of(arguments).indexOf("--");
+        for (int i = end + 1; end >= 0 && i < escaped.length; i++) {
+            if (escaped[i].startsWith("@") && escaped[i].length() > 1) {
+                escaped[i] = "@" + escaped[i];
+            }
+        }
+        return escaped;
     }
 
     /** Runs if the arguments name no command. */
@@ -177,34 +205,44 @@ public final class Gossip implements Callable<Integer> {
 
     private static void printError(CommandLine command, String message) {
         String text = KEY.matcher(message).replaceAll("(a key)");
-        command.getErr().println(Printable.escape(text));
+        command.getErr().println(Printable.escape(PASSWORD.matcher(text).replaceAll("//")));
     }
 
     /** Returns the cluster that the options name. */
     Cluster cluster() {
-        String keys = keyFile.isEmpty() ? environment.getOrDefault(KEY_VARIABLE, "") : "";
         try {
             return new Cluster(
-                    GossipConfig.lan()
-                            .cluster(cluster)
+                    applyTo(GossipConfig.lan())
                             .seeds(
                                     seeds.isEmpty()
                                             ? Ports.local()
-                                            : seeds.stream().map(Ports::seed).toList())
-                            .security(
-                                    GossipConfig.lan()
-                                            .security()
-                                            .withKeys(
-                                                    keys.isBlank()
-                                                            ? List.of()
-                                                            : List.of(keys.split("[,\\n]")))
-                                            .withKeyFile(keyFile)));
+                                            : seeds.stream().map(Ports::seed).toList()));
         } catch (IllegalArgumentException e) {
             throw wrongUsage(
                     String.valueOf(e.getMessage())
                             .replace("security.key-file", "--key-file")
                             .replace("security.key", KEY_VARIABLE));
         }
+    }
+
+    @Override
+    public GossipConfig applyTo(GossipConfig preset) {
+        String keys = keyFile.isEmpty() ? environment.getOrDefault(KEY_VARIABLE, "") : "";
+        return preset.cluster(cluster)
+                .security(
+                        preset.security()
+                                .withKeys(keys.isBlank() ? List.of() : List.of(keys.split("[,\\n]")))
+                                .withKeyFile(keyFile));
+    }
+
+    @Override
+    public List<String> seeds() {
+        return seeds;
+    }
+
+    @Override
+    public Map<String, String> environment() {
+        return environment;
     }
 
     ParameterException wrongUsage(String message) {

@@ -39,7 +39,7 @@ class JarIT {
                     new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
             assertThat(process.waitFor()).as(output).isZero();
-            assertThat(output).contains(expected);
+            assertThat(output).contains(expected).hasLineCount(1);
         }
     }
 
@@ -86,6 +86,16 @@ class JarIT {
 
         assertThat(read(JAR, THIRD_PARTY))
                 .containsIgnoringWhitespaces(read(slf4j, "META-INF/LICENSE.txt"));
+    }
+
+    /** On Java 18 and later, a name service without its class breaks each look-up of a host. */
+    @Test
+    void theJarOffersNoServiceButItsLog() throws IOException {
+        try (ZipFile jar = new ZipFile(JAR.toFile())) {
+            assertThat(jar.stream().map(ZipEntry::getName))
+                    .filteredOn(name -> name.matches("META-INF/services/.+"))
+                    .containsExactly("META-INF/services/org.slf4j.spi.SLF4JServiceProvider");
+        }
     }
 
     private static String read(Path jar, String name) throws IOException {

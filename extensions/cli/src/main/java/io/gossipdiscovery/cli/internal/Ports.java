@@ -1,19 +1,26 @@
 package io.gossipdiscovery.cli.internal;
 
+import io.gossipdiscovery.model.Address;
+
 import java.util.List;
 import java.util.stream.IntStream;
 
 /** Completes addresses with the default port of a node. */
 public final class Ports {
-    private static final int FIRST = 7946;
-    private static final int LAST = 7955;
+    public static final int FIRST = 7946;
+    public static final int LAST = 7955;
     private static final String DNS = "dns:";
 
     private Ports() {}
 
     /** Returns the addresses that nodes on this machine take by default. */
     public static List<String> local() {
-        return IntStream.rangeClosed(FIRST, LAST).mapToObj(port -> "127.0.0.1:" + port).toList();
+        return at(Address.of("127.0.0.1", FIRST));
+    }
+
+    /** Returns the default ports at an IP address. */
+    public static List<String> at(Address host) {
+        return IntStream.rangeClosed(FIRST, LAST).mapToObj(port -> host.withPort(port).toString()).toList();
     }
 
     /** Turns a seed in a form of the starter, or a host alone, into a form of the core. */

@@ -1,0 +1,96 @@
+package io.gossipdiscovery.bridge.internal;
+
+import io.gossipdiscovery.bridge.Api;
+import io.gossipdiscovery.bridge.BridgeConfig;
+import io.gossipdiscovery.bridge.BridgeSettingException;
+
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** The settings of a bridge as text: the options of an agent, or the properties of Spring. */
+public final class TextSettings {
+    /** The names of all settings. */
+    public static final List<String> NAMES =
+            Stream.concat(
+                            Stream.of(Api.values()).map(Api::toString),
+                            Stream.of("open", "token-file", "tls-certificate", "tls-key", "copy-from", "no-probe", "datacenter", "domain"))
+                    .toList();
+
+    private final UnaryOperator<String> values;
+
+    /**
+     * Reads nothing yet.
+     *
+     * @param values returns the value for a name, or an empty text. A list has commas
+     */
+    public TextSettings(UnaryOperator<String> values) {
+        this.values = values;
+    }
+
+    /** Returns whether any API has a port. */
+    public boolean hasPort() {
+        return Stream.of(Api.values()).anyMatch(api -> text(api.toString()).isPresent());
+    }
+
+    /**
+     * Converts the settings.
+     *
+     * @throws BridgeSettingException if one is wrong
+     */
+    public BridgeConfig toConfig() {
+        BridgeConfig config = BridgeConfig.create();
+        for (Api api : Api.values()) {
+            Optional<String> port = text(api.toString());
+            config = port.isPresent() ? config.withPort(api, port.get()) : config;
+        }
+        config = text("token-file").map(Path::of).map(config::withTokenFile).orElse(config);
+        config = text("datacenter").map(config::withDatacenter).orElse(config);
+        config = text("domain").map(config::withDomain).orElse(config);
+        return withTls(config)
+                .withOpen(list("open").map(TextSettings::api).toList())
+                .withCopyFrom(list("copy-from").map(TextSettings::url).toList())
+                .withNoProbe(list("no-probe").toList());
+    }
+
+    private BridgeConfig withTls(BridgeConfig config) {
+        Optional<Path> certificate = text("tls-certificate").map(Path::of);
+        Optional<Path> key = text("tls-key").map(Path::of);
+        if (certificate.isPresent() != key.isPresent()) {
+            throw new BridgeSettingException("Set both {tls-certificate} and {tls-key}, or neither.");
+        }
+        return key.isPresent() ? config.withTls(certificate.orElseThrow(), key.get()) : config;
+    }
+
+    private static Api api(String name) {
+        for (Api api : Api.values()) {
+            if (api.toString().equalsIgnoreCase(name)) {
+                return api;
+            }
+        }
+        throw new BridgeSettingException(
+                "{open} names '%s'. Write one or more of %s.".formatted(name, List.of(Api.values())));
+    }
+
+    private static URI url(String text) {
+        try {
+            return new URI(text);
+        } catch (URISyntaxException e) {
+            // Leaves out the exception, because it quotes the password.
+            throw new BridgeSettingException(
+                    "{copy-from} is no URL. Write one such as http://eureka:8761/eureka, and percent-encode its password.");
+        }
+    }
+
+    private Optional<String> text(String name) {
+        return Optional.of(values.apply(name).strip()).filter(it -> !it.isEmpty());
+    }
+
+    private Stream<String> list(String name) {
+        return Stream.of(values.apply(name).split(",")).map(String::strip).filter(it -> !it.isEmpty());
+    }
+}

@@ -1,0 +1,119 @@
+package io.gossipdiscovery.cli.internal;
+
+import io.gossipdiscovery.internal.common.Printable;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.ILoggerFactory;
+import org.slf4j.IMarkerFactory;
+import org.slf4j.Marker;
+import org.slf4j.event.Level;
+import org.slf4j.event.LoggingEvent;
+import org.slf4j.helpers.BasicMarkerFactory;
+import org.slf4j.helpers.LegacyAbstractLogger;
+import org.slf4j.helpers.MessageFormatter;
+import org.slf4j.helpers.NOPMDCAdapter;
+import org.slf4j.spi.LoggingEventAware;
+import org.slf4j.spi.MDCAdapter;
+import org.slf4j.spi.SLF4JServiceProvider;
+
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+
+/**
+ * Writes the log to standard error, but nothing until a command turns it on. SLF4J's own simple
+ * logger would put the core's key-value pairs before each sentence.
+ */
+public final class Log implements SLF4JServiceProvider {
+    private static final String COMMANDS = "io.gossipdiscovery.cli.";
+
+    /** The lowest level of the node and the bridge. Null while the log is off. */
+    private static volatile @Nullable Level lowest;
+
+    /** Shows what the commands log, and from this level on what the libraries log. */
+    public static void show(Level level) {
+        lowest = level;
+    }
+
+    @Override
+    public ILoggerFactory getLoggerFactory() {
+        return Lines::new;
+    }
+
+    @Override
+    public IMarkerFactory getMarkerFactory() {
+        return new BasicMarkerFactory();
+    }
+
+    @Override
+    public MDCAdapter getMDCAdapter() {
+        return new NOPMDCAdapter();
+    }
+
+    @Override
+    public String getRequestedApiVersion() {
+        return "2.0";
+    }
+
+    @Override
+    public void initialize() {}
+
+    private static final class Lines extends LegacyAbstractLogger implements LoggingEventAware {
+        private static final long serialVersionUID = 1L;
+
+        Lines(String name) {
+            this.name = name;
+        }
+
+        private boolean shows(Level level) {
+            Level limit = lowest;
+            return limit != null && (level.toInt() >= limit.toInt() || name.startsWith(COMMANDS));
+        }
+
+        @Override
+        public boolean isTraceEnabled() {
+            return false;
+        }
+
+        @Override
+        public boolean isDebugEnabled() {
+            return false;
+        }
+
+        @Override
+        public boolean isInfoEnabled() {
+            return shows(Level.INFO);
+        }
+
+        @Override
+        public boolean isWarnEnabled() {
+            return shows(Level.WARN);
+        }
+
+        @Override
+        public boolean isErrorEnabled() {
+            return shows(Level.ERROR);
+        }
+
+        @Override
+        protected @Nullable String getFullyQualifiedCallerName() {
+            return null;
+        }
+
+        @Override
+        public void log(LoggingEvent event) {
+            handleNormalizedLoggingCall(
+                    event.getLevel(), null, event.getMessage(), event.getArgumentArray(), event.getThrowable());
+        }
+
+        @Override
+        protected void handleNormalizedLoggingCall(
+                Level level, @Nullable Marker marker, String pattern, Object[] arguments, @Nullable Throwable error) {
+            String text = String.valueOf(MessageFormatter.basicArrayFormat(pattern, arguments));
+            Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
+            System.err.println(now + " " + level + " gossip: " + Printable.escape(text));
+            if (error != null) {
+                error.printStackTrace();
+            }
+        }
+    }
+}

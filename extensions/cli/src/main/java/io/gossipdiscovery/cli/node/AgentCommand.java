@@ -1,0 +1,179 @@
+package io.gossipdiscovery.cli.node;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.bridge.Bridge;
+import io.gossipdiscovery.bridge.BridgeConfig;
+import io.gossipdiscovery.bridge.BridgeSettingException;
+import io.gossipdiscovery.bridge.internal.TextSettings;
+import io.gossipdiscovery.bridge.internal.access.ServicePatterns;
+import io.gossipdiscovery.cli.internal.Log;
+
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParentCommand;
+import picocli.CommandLine.Spec;
+
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/** Runs a node and a bridge until a signal arrives. */
+@Command(
+        name = "agent",
+        description = {
+            "Runs a node that serves programs without the library.",
+            "A port without a host is for this machine only. Without any, the agent is a seed."
+        },
+        exitCodeList = {"0:stopped by a signal", "2:wrong usage"})
+public final class AgentCommand implements Callable<Integer> {
+    private static final String COPY_FROM_VARIABLE = "GOSSIP_DISCOVERY_BRIDGE_COPYFROM";
+    private static final String PORT = "[HOST:]PORT";
+
+    @ParentCommand
+    @SuppressWarnings("NullAway.Init") // set by picocli
+    private SharedOptions shared;
+
+    @Spec
+    @SuppressWarnings("NullAway.Init") // set by picocli
+    private CommandSpec spec;
+
+    @Option(
+            names = "--service",
+            paramLabel = "NAME=[HOST:]PORT",
+            description = "List this service while its port accepts connections. Repeatable")
+    private List<String> services = List.of();
+
+    // The method setting reads the next options by their names.
+
+    @Option(names = "--eureka", paramLabel = PORT, description = "Serve Eureka's API, usually at 8761")
+    private String eureka = "";
+
+    @Option(names = "--consul", paramLabel = PORT, description = "Serve Consul's API for reading, usually at 8500")
+    private String consul = "";
+
+    @Option(names = "--dns", paramLabel = PORT, description = "Serve DNS, usually at 8600")
+    private String dns = "";
+
+    @Option(names = "--prometheus", paramLabel = PORT, description = "Serve only targets for Prometheus")
+    private String prometheus = "";
+
+    @Option(names = "--token-file", paramLabel = "FILE", description = "Ask HTTP clients for a token of this file")
+    private String tokenFile = "";
+
+    @Option(
+            names = "--open",
+            paramLabel = "API",
+            split = ",",
+            description = "Let everybody use this port without a token: eureka, consul, dns or prometheus")
+    private List<String> open = List.of();
+
+    @Option(names = "--tls-certificate", paramLabel = "FILE", description = "Serve HTTPS with these certificates (PEM)")
+    private String tlsCertificate = "";
+
+    @Option(names = "--tls-key", paramLabel = "FILE", description = "Their private key (PEM, PKCS #8)")
+    private String tlsKey = "";
+
+    @Option(
+            names = "--copy-from",
+            paramLabel = "URL",
+            split = ",",
+            description = "Read this Eureka server once. If the URL has a password, set " + COPY_FROM_VARIABLE + " instead")
+    private List<String> copyFrom = List.of();
+
+    @Option(
+            names = "--no-probe",
+            paramLabel = "SERVICE",
+            split = ",",
+            description = "Do not connect to this service to see whether it runs. * is any text")
+    private List<String> noProbe = List.of();
+
+    @Option(names = "--datacenter", paramLabel = "NAME", description = "Name in Consul's API and DNS. Default: dc1")
+    private String datacenter = "";
+
+    @Option(names = "--domain", paramLabel = "NAME", description = "End of the names in DNS. Default: consul")
+    private String domain = "";
+
+    @Mixin private NodeOptions nodeOptions = new NodeOptions();
+
+    @Override
+    public Integer call() throws InterruptedException {
+        Log.show(Level.INFO);
+        try {
+            BridgeConfig config = bridgeConfig();
+            GossipDiscovery node = nodeOptions.start(shared);
+            try {
+                serve(node, config);
+            } finally {
+                NodeOptions.leave(node);
+            }
+            return 0;
+        } catch (BridgeSettingException e) {
+            throw new ParameterException(spec.commandLine(), e.getMessage(name -> "--" + name));
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()));
+        }
+    }
+
+    private BridgeConfig bridgeConfig() {
+        TextSettings settings = new TextSettings(this::setting);
+        for (String name : TextSettings.NAMES) {
+            if (!settings.hasPort() && !name.equals("no-probe") && !setting(name).isBlank()) {
+                throw new BridgeSettingException(
+                        "{" + name + "} has no effect without a port. Add {eureka}, {consul}, {dns} or {prometheus}.");
+            }
+        }
+        return settings.toConfig();
+    }
+
+    private String setting(String name) {
+        if (name.equals("copy-from") && copyFrom.isEmpty()) {
+            return shared.environment().getOrDefault(COPY_FROM_VARIABLE, "");
+        }
+        Object value = spec.findOption("--" + name).getValue();
+        return value instanceof List<?> list
+                ? String.join(",", list.stream().map(String::valueOf).toList())
+                : value.toString();
+    }
+
+    private void serve(GossipDiscovery node, BridgeConfig config) throws InterruptedException {
+        List<FixedService> fixed = services.stream().map(it -> new FixedService(node, it)).toList();
+        Bridge bridge = config.ports().isEmpty() ? null : Bridge.start(node, config);
+        // One thread for each service, so that a silent one delays no other.
+        ScheduledExecutorService probes = Executors.newScheduledThreadPool(fixed.size());
+        try (bridge) {
+            CountDownLatch stopped = new CountDownLatch(1);
+            Signals.handle(signal -> stopped.countDown(), "TERM", "INT", "HUP");
+            ServicePatterns trusted = new ServicePatterns(config.noProbe());
+            for (FixedService service : fixed) {
+                boolean isProbed = !trusted.matches(service.instance().service());
+                probes.scheduleWithFixedDelay(() -> check(service, isProbed), 0, 1, TimeUnit.SECONDS);
+            }
+            stopped.await();
+        } finally {
+            probes.shutdown();
+            probes.awaitTermination(2, TimeUnit.SECONDS);
+        }
+    }
+
+    private static void check(FixedService service, boolean isProbed) {
+        try {
+            if (isProbed) {
+                service.probe();
+            } else {
+                service.update(Probe.Result.ACCEPTED);
+            }
+        } catch (IllegalArgumentException e) { // the bridge's clients have filled the node
+            LoggerFactory.getLogger(AgentCommand.class)
+                    .warn("This agent cannot list {}, and tries again: {}", service.instance().id(), e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,108 @@
+package io.gossipdiscovery.cli.node;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.Instance;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A service at a fixed address, which an agent holds while it can connect. So it is listed as long
+ * as any agent can. Not thread-safe.
+ */
+final class FixedService {
+    private static final Logger log = LoggerFactory.getLogger(FixedService.class);
+    private static final Pattern OPTION = Pattern.compile("([^=]+)=(?:(?:\\[(.+)]|([^:]+)):)?(\\d{1,5})");
+    private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d+){3}|::1");
+
+    private final GossipDiscovery node;
+    private final Instance instance;
+    private final Holding holding;
+    private int silent;
+    private @Nullable Boolean wasUp;
+
+    /**
+     * Holds nothing yet.
+     *
+     * @param option {@code NAME=PORT} or {@code NAME=HOST:PORT}
+     * @throws IllegalArgumentException if it is wrong
+     */
+    FixedService(GossipDiscovery node, String option) {
+        Matcher parts = OPTION.matcher(option.toLowerCase(Locale.ROOT));
+        if (!parts.matches() || Integer.parseInt(parts.group(4)) == 0) {
+            throw new IllegalArgumentException(
+                    "--service is '" + option + "'. Write db=5432 for this machine, or db=HOST:5432.");
+        }
+        String given = parts.group(2) != null ? parts.group(2) : parts.group(3);
+        if (given != null && LOOPBACK.matcher(given).matches() && !node.self().address().isLoopback()) {
+            throw new IllegalArgumentException(
+                    "--service is '" + option + "', which other machines cannot call. Leave out the host.");
+        }
+        String host = given != null ? given : node.self().address().host();
+        int port = Integer.parseInt(parts.group(4));
+        this.node = node;
+        holding = given != null ? Holding.ELSEWHERE : Holding.BESIDE;
+        String id = parts.group(1) + "-" + host.replace(':', '-') + "-" + port;
+        instance = Instance.of(parts.group(1), id, host, port);
+    }
+
+    Instance instance() {
+        return instance;
+    }
+
+    /** Connects to the service once, and acts on the result. */
+    void probe() {
+        update(Probe.once(instance.host(), instance.port()));
+    }
+
+    void update(Probe.Result result) {
+        silent = result == Probe.Result.NO_REPLY ? Math.min(silent + 1, Probe.MAX_SILENT) : 0;
+        if (result == Probe.Result.ACCEPTED) {
+            hold();
+        } else if (result == Probe.Result.REFUSED || silent == Probe.MAX_SILENT) {
+            release(result == Probe.Result.REFUSED ? "refuses connections" : "does not reply");
+        }
+    }
+
+    private void hold() {
+        // Two agents would replace each other's different copies for ever.
+        if (listed().filter(it -> !it.isOrphan() && !isEqual(it)).isEmpty()) {
+            node.held().hold(instance, holding);
+        }
+        if (!Boolean.TRUE.equals(wasUp)) {
+            log.info("This agent lists {} at {}:{}", instance.service(), instance.host(), instance.port());
+        }
+        wasUp = true;
+    }
+
+    private void release(String reason) {
+        node.held().release(instance.key());
+        if (listed().filter(CatalogEntry::isOrphan).isPresent()) {
+            node.held().withdraw(instance.key()); // no running agent can connect to it
+        }
+        if (!Boolean.FALSE.equals(wasUp)) {
+            log.warn(
+                    "{} at {}:{} {}. This agent does not list it until it can connect",
+                    instance.service(), instance.host(), instance.port(), reason);
+        }
+        wasUp = false;
+    }
+
+    private boolean isEqual(CatalogEntry entry) {
+        return entry.instance().equals(instance) && entry.hold().filter(it -> it.holding() == holding).isPresent();
+    }
+
+    private Optional<CatalogEntry> listed() {
+        return node.catalog().all(instance.service()).stream()
+                .filter(it -> it.instance().id().equals(instance.id()))
+                .findFirst();
+    }
+}

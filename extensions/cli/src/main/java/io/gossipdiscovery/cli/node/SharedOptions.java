@@ -1,0 +1,22 @@
+package io.gossipdiscovery.cli.node;
+
+import io.gossipdiscovery.config.GossipConfig;
+
+import java.util.List;
+import java.util.Map;
+
+/** The options that all commands have. */
+public interface SharedOptions {
+    /**
+     * Returns the preset with the name of the cluster and its keys.
+     *
+     * @throws IllegalArgumentException if one of them is invalid
+     */
+    GossipConfig applyTo(GossipConfig preset);
+
+    /** Returns the seeds as the user wrote them. */
+    List<String> seeds();
+
+    /** Returns the environment variables. */
+    Map<String, String> environment();
+}
