@@ -52,6 +52,7 @@ class ReleaseTest {
                     BOOT3_STARTER,
                     BOOT3_BUS,
                     GRPC,
+                    "gossip-discovery-bridge",
                     "gossip-discovery-test");
     private static final List<String> ALL =
             Stream.concat(Stream.of(BOM), WITH_JARS.stream()).toList();
