@@ -128,7 +128,7 @@ public final class BridgeConfig {
     }
 
     /**
-     * Reads the instances of a Eureka server once, at the start.
+     * Copies the instances of an old Eureka server every 5 s, for as long as it answers.
      *
      * @param servers URLs such as {@code http://user:password@eureka:8761/eureka}. The first one
      *     that answers is used
@@ -198,7 +198,7 @@ public final class BridgeConfig {
         return Optional.ofNullable(values.privateKey);
     }
 
-    /** Returns the Eureka servers of which one is read at the start. */
+    /** Returns the Eureka servers of which one is copied. */
     public List<URI> copyFrom() {
         return values.copyFrom;
     }

@@ -7,12 +7,14 @@ import io.gossipdiscovery.bridge.BridgeConfig;
 import io.gossipdiscovery.bridge.internal.consul.ConsulApi;
 import io.gossipdiscovery.bridge.internal.dns.DnsAnswers;
 import io.gossipdiscovery.bridge.internal.dns.DnsServer;
+import io.gossipdiscovery.bridge.internal.eureka.EurekaApi;
 import io.gossipdiscovery.bridge.internal.http.Connections;
 import io.gossipdiscovery.bridge.internal.http.Gate;
 import io.gossipdiscovery.bridge.internal.http.Handler;
 import io.gossipdiscovery.bridge.internal.http.HttpConnection;
 import io.gossipdiscovery.bridge.internal.http.Refusal;
 import io.gossipdiscovery.bridge.internal.prometheus.PrometheusTargets;
+import io.gossipdiscovery.bridge.internal.readiness.Startup;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.Counters;
 import io.gossipdiscovery.bridge.internal.runtime.Ports;
@@ -42,6 +44,7 @@ public final class RunningBridge implements Bridge {
     private final EventLoopGroup thread;
     private final BridgeContext context;
     private final Security security;
+    private final Startup startup;
     private final Connections connections = new Connections(Connections.Limits.standard());
     private final Map<Api, InetSocketAddress> addresses = new EnumMap<>(Api.class);
 
@@ -55,6 +58,7 @@ public final class RunningBridge implements Bridge {
                 new io.netty.channel.nio.NioEventLoopGroup(
                         1, new DefaultThreadFactory("gossip-bridge", true));
         context = new BridgeContext(node, config, thread.next(), new Counters());
+        startup = new Startup(context);
     }
 
     public static Bridge start(GossipDiscovery node, BridgeConfig config) {
@@ -77,9 +81,16 @@ public final class RunningBridge implements Bridge {
         security.start(context.loop());
     }
 
+    private InetSocketAddress serveEureka(InetSocketAddress address) {
+        EurekaApi eureka = new EurekaApi(context, startup);
+        InetSocketAddress bound = serveHttp(Api.EUREKA, address, eureka);
+        subscriptions.add(eureka.start());
+        return bound;
+    }
+
     private InetSocketAddress listen(Api api, InetSocketAddress address) {
         return switch (api) {
-            case EUREKA -> serveHttp(api, address, RunningBridge::notFound);
+            case EUREKA -> serveEureka(address);
 
             case CONSUL -> {
                 ConsulApi consul = new ConsulApi(context, this::isReady);
@@ -122,7 +133,7 @@ public final class RunningBridge implements Bridge {
 
     @Override
     public boolean isReady() {
-        return !context.node().diagnostics().isJoining();
+        return startup.isReady();
     }
 
     @Override

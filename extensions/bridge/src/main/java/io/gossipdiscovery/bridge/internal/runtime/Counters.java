@@ -10,6 +10,16 @@ import java.util.concurrent.atomic.AtomicLongArray;
 public final class Counters {
     /** What is counted. */
     public enum Count {
+        /** Leases that ended without a heartbeat at this bridge. */
+        EUREKA_EXPIRED,
+        /** Instances for which the node had no room. */
+        EUREKA_FULL,
+        /** Instances that were removed because their port refused. */
+        PROBE_REFUSED,
+        /** Instances that were removed because their port did not reply. */
+        PROBE_SILENT,
+        /** Probes that the bridge could not start, for example without a file descriptor. */
+        PROBE_ERRORS,
         /** Requests that got an answer. */
         HTTP_REQUESTS,
         /** Requests that were malformed or not supported. */

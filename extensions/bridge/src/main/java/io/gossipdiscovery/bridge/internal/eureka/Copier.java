@@ -1,0 +1,138 @@
+package io.gossipdiscovery.bridge.internal.eureka;
+
+import io.gossipdiscovery.bridge.internal.http.Refusal;
+import io.gossipdiscovery.bridge.internal.readiness.Startup;
+import io.gossipdiscovery.bridge.internal.registry.Cluster;
+import io.gossipdiscovery.bridge.internal.registry.Registration;
+import io.gossipdiscovery.bridge.internal.registry.Registry;
+import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.Subscription;
+import io.netty.util.concurrent.DefaultThreadFactory;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Copies the instances of an old Eureka server for as long as it answers. So the bridge knows the
+ * clients that still talk to that server, however long it takes to move them.
+ */
+final class Copier {
+    private static final long INTERVAL_SECONDS = 5;
+
+    /** Time between two looks at whether the node has joined, or the catalog has the copy. */
+    private static final long POLL_MILLIS = 20;
+
+    /** Maximum number of problems in one warning. */
+    private static final int MAX_PROBLEMS = 20;
+
+    private static final Logger log = LoggerFactory.getLogger(Copier.class);
+
+    private final BridgeContext context;
+    private final Registry registry;
+    private final Startup startup;
+    private final ScheduledExecutorService thread =
+            Executors.newSingleThreadScheduledExecutor(
+                    new DefaultThreadFactory("gossip-bridge-copy", true));
+
+    // Used on the event loop:
+    private Map<Instance.Key, Instance> before = Map.of();
+    private Set<String> problems = Set.of();
+    private boolean hasCopied;
+    private boolean isFailing;
+
+    Copier(BridgeContext context, Registry registry, Startup startup) {
+        this.context = context;
+        this.registry = registry;
+        this.startup = startup;
+    }
+
+    Subscription start() {
+        thread.execute(this::read);
+        return thread::shutdownNow;
+    }
+
+    private void read() {
+        if (context.node().diagnostics().isJoining()) {
+            thread.schedule(this::read, POLL_MILLIS, TimeUnit.MILLISECONDS);
+            return;
+        }
+        thread.schedule(this::read, INTERVAL_SECONDS, TimeUnit.SECONDS);
+        List<String> failures = new ArrayList<>();
+        for (OldServer server : context.config().copyFrom().stream().map(OldServer::new).toList()) {
+            try {
+                OldServer.Copy copy = server.read();
+                // Waits, so that copies do not pile up while the event loop is busy.
+                context.loop().submit(() -> apply(server, copy)).awaitUninterruptibly();
+                return;
+            } catch (IOException e) {
+                failures.add(server + " (" + e.getMessage() + ")");
+            }
+        }
+        context.loop().execute(() -> failed(failures));
+    }
+
+    private void apply(OldServer server, OldServer.Copy copy) {
+        Map<Instance.Key, Instance> copied = new HashMap<>();
+        for (Instance instance : copy.instances()) {
+            try {
+                registry.copy(Registration.unpack(instance), before.get(instance.key()));
+                copied.put(instance.key(), instance);
+            } catch (Refusal | IllegalArgumentException e) {
+                copy.problems().add("some instances do not fit into the bridge");
+            }
+        }
+        before = copied;
+        if (!hasCopied || isFailing) {
+            log.info(
+                    "The bridge has copied {} instances from {}, and copies again every {} s",
+                    copied.size(),
+                    server,
+                    INTERVAL_SECONDS);
+        }
+        if (!problems.containsAll(copy.problems())) {
+            log.warn(
+                    "The bridge cannot list some instances of {}. Mend them before you switch that server off: {}",
+                    server,
+                    copy.problems().stream().limit(MAX_PROBLEMS).toList());
+        }
+        problems = copy.problems();
+        isFailing = false;
+        if (!hasCopied) {
+            hasCopied = true;
+            awaitCatalog();
+        }
+    }
+
+    private void awaitCatalog() {
+        Set<Instance.Key> listed = new HashSet<>();
+        Cluster.clients(context.node().catalog()).forEach(it -> listed.add(it.instance().key()));
+        if (context.node().held().all().stream()
+                .map(Instance::key)
+                .allMatch(key -> listed.contains(key) || !before.containsKey(key))) {
+            startup.copied();
+        } else if (!startup.isReady()) {
+            context.loop().schedule(this::awaitCatalog, POLL_MILLIS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void failed(List<String> failures) {
+        if (!isFailing) {
+            log.warn(
+                    "The bridge cannot copy from {}, and keeps trying. If the old servers are switched off, remove the setting copy-from",
+                    String.join(", ", failures));
+        }
+        isFailing = true;
+    }
+}

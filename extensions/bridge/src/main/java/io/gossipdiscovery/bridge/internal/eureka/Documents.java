@@ -1,0 +1,181 @@
+package io.gossipdiscovery.bridge.internal.eureka;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
+import com.google.gson.JsonParser;
+
+import io.gossipdiscovery.bridge.internal.http.Request;
+import io.gossipdiscovery.bridge.internal.http.Response;
+import io.gossipdiscovery.bridge.internal.registry.Field;
+import io.gossipdiscovery.bridge.internal.registry.Registration;
+import io.gossipdiscovery.model.Instance;
+
+import java.io.BufferedWriter;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.zip.GZIPOutputStream;
+
+import javax.xml.stream.XMLStreamException;
+
+/**
+ * Writes the answers of Eureka's API in one format.
+ *
+ * @param isJson false for XML
+ */
+public record Documents(boolean isJson, boolean isGzipped) {
+    @FunctionalInterface
+    private interface Content {
+        void write(Output out) throws IOException, XMLStreamException;
+    }
+
+    /** Returns the format that a client wants. As in Eureka, it is XML unless it names JSON. */
+    static Documents of(Request request) {
+        String encodings = request.header("Accept-Encoding").replace(" ", "") + ",";
+        return new Documents(
+                request.header("Accept").contains("json"),
+                encodings.contains("gzip") && !encodings.contains("gzip;q=0,"));
+    }
+
+    /**
+     * Writes a list of applications.
+     *
+     * @param applications the instances of each one
+     */
+    public Response applications(Collection<List<Registration>> applications, String hash) {
+        return write(
+                out -> {
+                    out.begin("applications");
+                    out.text("versions__delta", "1");
+                    out.text("apps__hashcode", hash);
+                    out.beginList("application");
+                    for (List<Registration> instances : applications) {
+                        application(out, instances);
+                    }
+                    out.endList();
+                    out.end();
+                });
+    }
+
+    Response application(List<Registration> instances) {
+        return write(out -> application(out, instances));
+    }
+
+    public Response instance(Registration instance) {
+        return write(out -> instance(out, instance));
+    }
+
+    private Response write(Content content) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (Writer writer =
+                new BufferedWriter(
+                        new OutputStreamWriter(
+                                isGzipped ? new GZIPOutputStream(bytes) : bytes,
+                                StandardCharsets.UTF_8))) {
+            Output out = isJson ? new Output.Json(writer) : new Output.Xml(writer);
+            content.write(out);
+            out.finish();
+        } catch (IOException | XMLStreamException e) {
+            throw new IllegalStateException("Cannot write to memory", e);
+        }
+        Response response =
+                Response.ok(isJson ? "application/json" : "application/xml", bytes.toByteArray())
+                        .withHeader("Vary", "Accept, Accept-Encoding");
+        return isGzipped ? response.withHeader("Content-Encoding", "gzip") : response;
+    }
+
+    private void application(Output out, List<Registration> instances)
+            throws IOException, XMLStreamException {
+        out.begin("application");
+        out.text("name", instances.get(0).instance().service().toUpperCase(Locale.ROOT));
+        out.beginList("instance");
+        for (Registration instance : instances) {
+            instance(out, instance);
+        }
+        out.endList();
+        out.end();
+    }
+
+    private void instance(Output out, Registration it) throws IOException, XMLStreamException {
+        Instance instance = it.instance();
+        out.begin("instance");
+        out.text("instanceId", instance.id());
+        out.text("hostName", instance.host());
+        out.text("app", instance.service().toUpperCase(Locale.ROOT));
+        out.text("ipAddr", it.get(Field.IP));
+        out.text("status", Registration.status(instance.status().name()).name());
+        out.text(isJson ? "overriddenStatus" : "overriddenstatus", it.override().name());
+        out.port("port", (int) it.number(Field.PORT), it.get(Field.PORT_ENABLED).equals("true"));
+        out.port("securePort", (int) it.number(Field.SECURE_PORT), instance.secure());
+        out.number("countryId", 1);
+        dataCenter(out, it);
+        lease(out, it);
+        metadata(out, instance.metadata());
+        for (Map.Entry<Field, String> field : RegistrationReader.TEXTS.entrySet()) {
+            if (!it.get(field.getKey()).isEmpty()) {
+                out.text(field.getValue(), it.get(field.getKey()));
+            }
+        }
+        out.text("isCoordinatingDiscoveryServer", "false");
+        out.text("lastUpdatedTimestamp", String.valueOf(it.number(Field.DIRTY)));
+        out.text("lastDirtyTimestamp", String.valueOf(it.number(Field.DIRTY)));
+        out.text("actionType", "ADDED");
+        out.end();
+    }
+
+    /** Writes 0 for the times, which bridges do not share. */
+    private static void lease(Output out, Registration it) throws IOException, XMLStreamException {
+        out.begin("leaseInfo");
+        out.number("renewalIntervalInSecs", (int) it.number(Field.RENEWAL_SECONDS));
+        out.number("durationInSecs", (int) it.number(Field.LEASE_SECONDS));
+        for (String event : List.of("registration", "lastRenewal", "eviction", "serviceUp")) {
+            out.number(event + "Timestamp", 0);
+        }
+        out.end();
+    }
+
+    private void dataCenter(Output out, Registration it) throws IOException, XMLStreamException {
+        boolean isAmazon = it.get(Field.DATA_CENTER).equals("Amazon");
+        out.begin("dataCenterInfo");
+        out.attribute(
+                "class",
+                isAmazon
+                        ? "com.netflix.appinfo.AmazonInfo"
+                        : "com.netflix.appinfo.InstanceInfo$DefaultDataCenterInfo");
+        out.text("name", isAmazon ? "Amazon" : "MyOwn");
+        if (isAmazon) {
+            metadata(out, texts(it.get(Field.DATA_CENTER_METADATA)));
+        }
+        out.end();
+    }
+
+    private static Map<String, String> texts(String json) {
+        Map<String, String> texts = new TreeMap<>();
+        try {
+            if (JsonParser.parseString(json) instanceof JsonObject object) {
+                object.keySet().stream()
+                        .filter(key -> object.get(key).isJsonPrimitive())
+                        .forEach(key -> texts.put(key, object.get(key).getAsString()));
+            }
+        } catch (JsonParseException e) {
+            // Another member has written it.
+        }
+        return texts;
+    }
+
+    private void metadata(Output out, Map<String, String> metadata)
+            throws IOException, XMLStreamException {
+        out.begin("metadata");
+        for (Map.Entry<String, String> entry : metadata.entrySet()) {
+            out.text(isJson ? entry.getKey() : Output.Xml.name(entry.getKey()), entry.getValue());
+        }
+        out.end();
+    }
+}

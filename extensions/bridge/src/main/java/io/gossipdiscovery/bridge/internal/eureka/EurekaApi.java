@@ -1,0 +1,211 @@
+package io.gossipdiscovery.bridge.internal.eureka;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.bridge.internal.http.Handler;
+import io.gossipdiscovery.bridge.internal.http.Refusal;
+import io.gossipdiscovery.bridge.internal.http.Request;
+import io.gossipdiscovery.bridge.internal.http.Response;
+import io.gossipdiscovery.bridge.internal.readiness.Startup;
+import io.gossipdiscovery.bridge.internal.registry.Field;
+import io.gossipdiscovery.bridge.internal.registry.Lease;
+import io.gossipdiscovery.bridge.internal.registry.Names;
+import io.gossipdiscovery.bridge.internal.registry.Prober;
+import io.gossipdiscovery.bridge.internal.registry.Registration;
+import io.gossipdiscovery.bridge.internal.registry.Registry;
+import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.model.Subscription;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** The routes of Eureka's API, below {@code /eureka} and {@code /eureka/v2}. */
+public final class EurekaApi implements Handler {
+    private static final long TICK_MILLIS = 500;
+    private static final Response OK = Response.empty(200);
+
+    private final BridgeContext context;
+    private final GossipDiscovery node;
+    private final Startup startup;
+    private final Names names = new Names();
+    private final Prober prober;
+    private final Registry registry;
+    private final Listing listing;
+
+    public EurekaApi(BridgeContext context, Startup startup) {
+        this.context = context;
+        this.startup = startup;
+        node = context.node();
+        prober = new Prober(context, names);
+        registry = prober.registry();
+        listing = new Listing(node, names);
+    }
+
+    /** Starts the timers, watchers and threads. The result ends those outside the event loop. */
+    public Subscription start() {
+        List<Subscription> parts = new ArrayList<>();
+        parts.add(names::close);
+        parts.add(node.watch(node::catalog, any -> registry.catalogChanged(), context.loop()));
+        parts.add(startup.compareWithOtherBridges());
+        if (!context.config().copyFrom().isEmpty()) {
+            parts.add(new Copier(context, registry, startup).start());
+        }
+        context.loop()
+                .scheduleWithFixedDelay(
+                        () -> registry.tick(System.nanoTime()),
+                        TICK_MILLIS,
+                        TICK_MILLIS,
+                        TimeUnit.MILLISECONDS);
+        return () -> parts.forEach(Subscription::close);
+    }
+
+    @Override
+    public CompletableFuture<Response> handle(Request request) {
+        List<String> path = request.path();
+        if (path.size() < 2 || !path.get(0).equals("eureka")) {
+            throw unknownPath();
+        }
+        path = path.subList(path.get(1).equals("v2") ? 2 : 1, path.size());
+        return CompletableFuture.completedFuture(
+                request.method().equals("GET") ? read(request, path) : write(request, path));
+    }
+
+    private static Refusal unknownPath() {
+        return new Refusal(
+                404, "This bridge serves apps, instances, vips and svips below /eureka/.");
+    }
+
+    private Response read(Request request, List<String> path) {
+        if (request.header("User-Agent").equals(OldServer.USER_AGENT)) {
+            return Response.empty(204); // a copy from a bridge would renew leases for ever
+        }
+        startup.checkReady();
+        Documents format = Documents.of(request);
+        String name = path.size() > 1 ? path.get(1) : "";
+        String service = name.toLowerCase(Locale.ROOT);
+        return switch (path.isEmpty() ? "" : path.get(0) + "/" + (path.size() - 1)) {
+            case "apps/0" -> listing.all(format);
+            case "apps/1" ->
+                    name.equals("delta")
+                            ? listing.delta(format)
+                            : listing.application(service, format);
+            case "apps/2" -> {
+                Registration listed = listing.instance(service, path.get(2));
+                Instance.Key key = new Instance.Key(service, path.get(2));
+                yield instance(listed != null ? listed : registry.findMember(key), format);
+            }
+            case "instances/1" -> instance(listing.instance(null, name), format);
+            case "vips/1" -> listing.vip(Field.VIP, name, format);
+            case "svips/1" -> listing.vip(Field.SECURE_VIP, name, format);
+            default -> throw unknownPath();
+        };
+    }
+
+    private static Response instance(@Nullable Registration found, Documents format) {
+        return found == null ? notFound() : new Documents(format.isJson(), false).instance(found);
+    }
+
+    /** Has no body, because Spring's client would try to read it as an instance. */
+    private static Response notFound() {
+        return Response.empty(404);
+    }
+
+    private Response write(Request request, List<String> path) {
+        if (path.size() < 2 || path.size() > 4 || !path.get(0).equals("apps")) {
+            throw unknownPath();
+        }
+        String service = path.get(1).toLowerCase(Locale.ROOT);
+        if (!request.mayRegister().matches(service)) {
+            throw new Refusal(403, "This token may not register or change this application.");
+        }
+        if (node.diagnostics().isJoining()) {
+            throw new Refusal(503, "This bridge is joining its cluster. That takes up to 5 s.");
+        }
+        Instance.Key key = new Instance.Key(service, path.size() > 2 ? path.get(2) : "");
+        String target = path.size() == 4 ? "id/" + path.get(3) : path.size() == 3 ? "id" : "app";
+        try {
+            return switch (request.method() + " " + target) {
+                case "POST app" -> register(request, service);
+                case "PUT id" -> renew(request, key);
+                case "DELETE id" -> registry.cancel(key) ? OK : notRegistered(key);
+                case "PUT id/status", "DELETE id/status" -> changeStatus(request, key);
+                case "PUT id/metadata" -> changeMetadata(request, key);
+                default -> throw new Refusal(405, "Eureka's API has no such request.");
+            };
+        } catch (IllegalArgumentException e) {
+            throw new Refusal(400, "The bridge cannot list this: " + e.getMessage() + ".");
+        }
+    }
+
+    private Response register(Request request, String service) {
+        if (!request.header("Content-Type").toLowerCase(Locale.ROOT).contains("json")) {
+            throw new Refusal(415, "Register with JSON, and Content-Type: application/json.");
+        }
+        Registration registration = RegistrationReader.read(request.body());
+        if (!registration.instance().service().equals(service)) {
+            throw new Refusal(400, "The URL names another application than 'app' in the body.");
+        }
+        prober.heard(registry.register(registration), request.connection());
+        return Response.empty(204);
+    }
+
+    private Response renew(Request request, Instance.Key key) {
+        String dirty = request.parameter("lastDirtyTimestamp");
+        if (dirty != null && !dirty.matches("\\d{0,18}")) {
+            throw new Refusal(400, "lastDirtyTimestamp must be a whole number.");
+        }
+        Lease lease = registry.renew(key, dirty == null ? 0 : Long.parseLong("0" + dirty));
+        if (lease == null) {
+            return notFound();
+        }
+        prober.heard(lease, request.connection());
+        return OK;
+    }
+
+    /** Without its override, an instance is UNKNOWN. Then its client must register again. */
+    private Response changeStatus(Request request, Instance.Key key) {
+        boolean isSet = request.method().equals("PUT");
+        String value = request.parameter("value");
+        InstanceStatus status = Registration.status(String.valueOf(value));
+        if (!status.name().equals(value) && (isSet || value != null)) {
+            throw new Refusal(400, "value must be UP, DOWN, STARTING, OUT_OF_SERVICE or UNKNOWN.");
+        }
+        Registration known = registry.find(key);
+        if (known == null) {
+            return notRegistered(key);
+        }
+        if (isSet || known.override() != InstanceStatus.UNKNOWN) {
+            registry.change(known.withStatus(status, isSet ? status : InstanceStatus.UNKNOWN));
+        }
+        return OK;
+    }
+
+    private Response changeMetadata(Request request, Instance.Key key) {
+        Registration known = registry.find(key);
+        if (known == null) {
+            return notRegistered(key);
+        }
+        Map<String, String> more = new HashMap<>();
+        request.query().forEach((name, values) -> more.put(name, values.get(0)));
+        more.remove("token"); // it would be shown to everybody
+        registry.change(RegistrationReader.withMetadata(known, more));
+        return OK;
+    }
+
+    private Response notRegistered(Instance.Key key) {
+        if (node.catalog().all(key.service()).stream()
+                .anyMatch(it -> it.instance().key().equals(key) && !Registration.isMarked(it))) {
+            throw new Refusal(
+                    403, "This instance belongs to a member of the cluster. Change it there.");
+        }
+        return notFound();
+    }
+}

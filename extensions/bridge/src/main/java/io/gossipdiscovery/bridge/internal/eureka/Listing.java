@@ -1,0 +1,186 @@
+package io.gossipdiscovery.bridge.internal.eureka;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.bridge.internal.http.Refusal;
+import io.gossipdiscovery.bridge.internal.http.Response;
+import io.gossipdiscovery.bridge.internal.registry.Field;
+import io.gossipdiscovery.bridge.internal.registry.Names;
+import io.gossipdiscovery.bridge.internal.registry.Registration;
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.routing.Route;
+import io.gossipdiscovery.routing.Router;
+import io.netty.util.NetUtil;
+
+import org.jspecify.annotations.Nullable;
+
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** Answers the requests that read, and keeps the answers until the catalog changes. */
+final class Listing {
+    /** Maximum size of the kept answers. At the limit, all are dropped. */
+    private static final int MAX_KEPT_BYTES = 16 << 20;
+
+    /**
+     * Answers are kept in spite of changes for this multiple of the time that they took to write.
+     * So a large catalog that changes all the time leaves the thread free for heartbeats.
+     */
+    private static final int REST_FACTOR = 5;
+
+    private static final long MAX_REST_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private record Key(String kind, String name, Documents format) {}
+
+    private final GossipDiscovery node;
+    private final Names names;
+    private final Router router = Router.create();
+    private final Map<Key, Response> kept = new HashMap<>();
+    private Catalog catalog;
+    private long namesVersion;
+    private long keptBytes;
+    private long sinceNanos;
+    private long workNanos;
+
+    /** Changes with the contents, and differs between bridges. */
+    private long edition = ThreadLocalRandom.current().nextLong();
+
+    Listing(GossipDiscovery node, Names names) {
+        this.node = node;
+        this.names = names;
+        catalog = node.catalog();
+    }
+
+    Response all(Documents format) {
+        return keep(new Key("apps", "", format), () -> select(format, any -> true));
+    }
+
+    /**
+     * Answers with no changes, and a hash that cannot match. So the client fetches the whole list.
+     * Eureka's own hash only counts statuses, and would not show that an instance was replaced.
+     * Python's client skips a delta that it has seen, so the hash changes with the contents.
+     */
+    Response delta(Documents format) {
+        return keep(
+                new Key("delta", "", format),
+                () -> format.applications(List.of(), "FULL_" + Long.toHexString(edition) + "_"));
+    }
+
+    Response vip(Field field, String vip, Documents format) {
+        Predicate<Registration> hasVip =
+                it -> Arrays.stream(it.get(field).split(",")).anyMatch(vip::equalsIgnoreCase);
+        return keep(new Key(field.name(), vip, format), () -> select(format, hasVip));
+    }
+
+    Response application(String service, Documents format) {
+        return keep(
+                new Key("app", service, format),
+                () -> {
+                    List<Registration> instances = instances(catalog, service, any -> true);
+                    if (instances.isEmpty()) {
+                        throw new Refusal(404, "This application has no instances.");
+                    }
+                    return format.application(instances);
+                });
+    }
+
+    /** Returns an instance of one service, or of any if that is null. */
+    @Nullable Registration instance(@Nullable String service, String id) {
+        Catalog latest = node.catalog();
+        for (String name : service == null ? latest.services() : List.of(service)) {
+            List<Registration> found = instances(latest, name, it -> it.id().equals(id));
+            if (!found.isEmpty()) {
+                return found.get(0);
+            }
+        }
+        return null;
+    }
+
+    private Response keep(Key key, Supplier<Response> write) {
+        long start = System.nanoTime();
+        boolean isOld = catalog != node.catalog() || namesVersion != names.version();
+        boolean isRested = start - sinceNanos >= Math.min(MAX_REST_NANOS, REST_FACTOR * workNanos);
+        if (isOld && (workNanos == 0 || isRested) || keptBytes > MAX_KEPT_BYTES) {
+            catalog = node.catalog();
+            namesVersion = names.version();
+            edition++;
+            kept.clear();
+            keptBytes = 0;
+            workNanos = 0;
+        }
+        Response response = kept.get(key);
+        if (response == null) {
+            response = write.get();
+            kept.put(key, response);
+            keptBytes += response.body().length + 2L * key.name.length() + 500;
+            sinceNanos = workNanos == 0 ? start : sinceNanos;
+            workNanos += System.nanoTime() - start;
+        }
+        return response;
+    }
+
+    private Response select(Documents format, Predicate<Registration> filter) {
+        List<List<Registration>> applications = new ArrayList<>();
+        Map<String, Integer> statuses = new TreeMap<>();
+        for (String service : catalog.services()) {
+            List<Registration> instances =
+                    instances(catalog, service, any -> true).stream().filter(filter).toList();
+            if (!instances.isEmpty()) {
+                applications.add(instances);
+            }
+            instances.forEach(it -> statuses.merge(it.instance().status().name(), 1, Integer::sum));
+        }
+        StringBuilder hash = new StringBuilder();
+        statuses.forEach((status, count) -> hash.append(status + "_" + count + "_"));
+        return format.applications(applications, hash.toString());
+    }
+
+    /** Returns the instances that get calls as UP, and the other live ones with another status. */
+    private List<Registration> instances(Catalog from, String service, Predicate<Instance> filter) {
+        Route route = router.route(from, service.toLowerCase(Locale.ROOT), 0);
+        List<Registration> all = new ArrayList<>();
+        for (CatalogEntry entry : route.entries()) {
+            if (filter.test(entry.instance())) {
+                all.add(describe(entry, InstanceStatus.UP));
+            }
+        }
+        route.leftOut()
+                .forEach(
+                        (entry, reason) -> {
+                            if (reason != Route.Reason.LOST && filter.test(entry.instance())) {
+                                all.add(describe(entry, notUp(entry.instance().status())));
+                            }
+                        });
+        return all;
+    }
+
+    private static InstanceStatus notUp(InstanceStatus status) {
+        return switch (status) {
+            case UP -> InstanceStatus.DOWN;
+            case DRAINING -> InstanceStatus.OUT_OF_SERVICE;
+            default -> status;
+        };
+    }
+
+    private Registration describe(CatalogEntry entry, InstanceStatus status) {
+        Registration it = Registration.unpack(entry.instance().withStatus(status));
+        if (Registration.isMarked(entry)) {
+            return it;
+        }
+        // Some clients drop an instance whose ipAddr is a name.
+        InetAddress address = names.address(entry.instance().host());
+        return address == null ? it : it.with(Field.IP, NetUtil.toAddressString(address));
+    }
+}

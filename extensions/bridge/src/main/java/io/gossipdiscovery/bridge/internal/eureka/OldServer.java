@@ -1,0 +1,133 @@
+package io.gossipdiscovery.bridge.internal.eureka;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
+import com.google.gson.JsonParser;
+import com.google.gson.stream.JsonReader;
+import com.google.gson.stream.JsonToken;
+
+import io.gossipdiscovery.model.Instance;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.zip.GZIPInputStream;
+
+/** Reads the instances of a Eureka server. Blocks. */
+record OldServer(URI uri) {
+    /** Tells a bridge that another one asks. */
+    static final String USER_AGENT = "gossip-discovery-bridge";
+
+    /** Maximum time to connect, and between two parts of the answer. */
+    private static final int TIMEOUT_MILLIS = 5000;
+
+    /** Maximum size of the list after unpacking. A larger one is a failure. */
+    private static final int MAX_BYTES = 16 << 20;
+
+    /**
+     * The list of a server.
+     *
+     * @param instances as a node would hold them
+     * @param problems why the others cannot be listed
+     */
+    record Copy(List<Instance> instances, Set<String> problems) {}
+
+    @FunctionalInterface
+    private interface Reading {
+        void run() throws IOException;
+    }
+
+    Copy read() throws IOException {
+        String base = toString().replaceFirst("/+$", "");
+        var http = (HttpURLConnection) URI.create(base + "/apps/").toURL().openConnection();
+        try {
+            http.setConnectTimeout(TIMEOUT_MILLIS);
+            http.setReadTimeout(TIMEOUT_MILLIS);
+            http.setInstanceFollowRedirects(false);
+            http.setRequestProperty("Accept", "application/json");
+            http.setRequestProperty("Accept-Encoding", "gzip");
+            http.setRequestProperty("User-Agent", USER_AGENT);
+            if (uri.getUserInfo() != null) {
+                byte[] user = uri.getUserInfo().getBytes(StandardCharsets.UTF_8);
+                http.setRequestProperty(
+                        "Authorization", "Basic " + Base64.getEncoder().encodeToString(user));
+            }
+            int status = http.getResponseCode();
+            if (status != 200) {
+                throw new IOException(status == 204 ? "it is a bridge" : "status " + status);
+            }
+            boolean isGzipped = "gzip".equals(http.getContentEncoding());
+            try (InputStream raw = http.getInputStream();
+                    InputStream in = isGzipped ? new GZIPInputStream(raw) : raw) {
+                return parse(in.readNBytes(MAX_BYTES));
+            }
+        } finally {
+            http.disconnect();
+        }
+    }
+
+    /** Builds the tree of one instance at a time, because that of all needs much memory. */
+    private static Copy parse(byte[] body) throws IOException {
+        Copy copy = new Copy(new ArrayList<>(), new TreeSet<>());
+        var text = new InputStreamReader(new ByteArrayInputStream(body), StandardCharsets.UTF_8);
+        try (JsonReader in = new JsonReader(text)) {
+            Reading instance = () -> add(JsonParser.parseReader(in).getAsJsonObject(), copy);
+            Reading application = () -> each(in, "instance", instance);
+            if (each(in, "applications", () -> each(in, "application", application))) {
+                return copy;
+            }
+        } catch (IOException | JsonParseException | IllegalStateException e) {
+            // see below
+        }
+        throw new IOException("its answer is not Eureka's list in JSON, or has more than 16 MB");
+    }
+
+    /** Reads one field of an object, and returns whether it has it. A list of one may be bare. */
+    private static boolean each(JsonReader in, String name, Reading element) throws IOException {
+        boolean isFound = false;
+        in.beginObject();
+        while (in.hasNext()) {
+            if (!in.nextName().equals(name)) {
+                in.skipValue();
+                continue;
+            }
+            isFound = true;
+            if (in.peek() == JsonToken.BEGIN_ARRAY) {
+                in.beginArray();
+                while (in.hasNext()) {
+                    element.run();
+                }
+                in.endArray();
+            } else {
+                element.run();
+            }
+        }
+        in.endObject();
+        return isFound;
+    }
+
+    private static void add(JsonObject json, Copy copy) {
+        try {
+            copy.instances.add(RegistrationReader.read(json).pack());
+        } catch (IllegalArgumentException e) {
+            boolean hasName = json.has("app") && json.get("app").isJsonPrimitive();
+            copy.problems.add((hasName ? json.get("app") : "?") + ": " + e.getMessage());
+        }
+    }
+
+    /** Returns the URL without the password. */
+    @Override
+    public String toString() {
+        String port = uri.getPort() < 0 ? "" : ":" + uri.getPort();
+        return uri.getScheme() + "://" + uri.getHost() + port + uri.getRawPath();
+    }
+}

@@ -1,0 +1,35 @@
+package io.gossipdiscovery.bridge.internal.readiness;
+
+import java.time.Duration;
+
+/**
+ * The facts that decide whether a bridge may list the services. One short list would replace the
+ * good one that a client has, but after an error the client keeps it.
+ *
+ * @param isJoining whether the node is still learning the members
+ * @param lacksPeers whether the node has seeds, and does not know the cluster behind them
+ * @param servesEureka whether clients register at this bridge
+ * @param knowsClients whether it has them from an old server, or from a bridge that is ready
+ */
+record Readiness(
+        boolean isJoining, boolean lacksPeers, boolean servesEureka, boolean knowsClients) {
+
+    /** Time in which each client sends a heartbeat, is told to register again, and does so. */
+    static final Duration MAX_WAIT = Duration.ofSeconds(40);
+
+    boolean isReady(Duration age) {
+        boolean isComplete = !isJoining && !lacksPeers && (!servesEureka || knowsClients);
+        return isComplete || age.compareTo(MAX_WAIT) >= 0;
+    }
+
+    /** Says why the bridge is not ready, and for how long. */
+    String explain(Duration age) {
+        String reason =
+                isJoining || lacksPeers
+                        ? "looks for other nodes"
+                        : "waits for Eureka's clients to register";
+        long seconds = Math.max(1, MAX_WAIT.minus(age).plusMillis(999).toSeconds());
+        return "This bridge has just started and %s. It lists the services in %d s at the latest."
+                .formatted(reason, seconds);
+    }
+}

@@ -1,0 +1,79 @@
+package io.gossipdiscovery.bridge.internal.registry;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.NodeId;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Tells the {@link Registry} what other nodes do. Not thread-safe. */
+public final class Cluster {
+    private final GossipDiscovery node;
+    private Set<NodeId> otherHolders = Set.of();
+
+    Cluster(GossipDiscovery node) {
+        this.node = node;
+    }
+
+    /** Returns the instances that clients have registered at any bridge. */
+    public static List<CatalogEntry> clients(Catalog catalog) {
+        return catalog.services().stream()
+                .flatMap(service -> catalog.all(service).stream())
+                .filter(Registration::isMarked)
+                .toList();
+    }
+
+    /** Returns whether another node that held instances has ended since the last call. */
+    boolean hasHolderEnded() {
+        Set<NodeId> ended = new HashSet<>(otherHolders);
+        otherHolders = new HashSet<>();
+        for (Member member : node.members()) {
+            if (member.status().isLive() && !member.id().equals(node.self())) {
+                ended.remove(member.id());
+                if (!member.held().isEmpty()) {
+                    otherHolders.add(member.id());
+                }
+            }
+        }
+        return !ended.isEmpty();
+    }
+
+    /** Returns a client's instance, if the catalog has it from another bridge. */
+    @Nullable Instance heldByOthers(Instance.Key key) {
+        for (CatalogEntry entry : node.catalog().all(key.service())) {
+            if (entry.instance().id().equals(key.id())
+                    && Registration.isMarked(entry)
+                    && !entry.node().equals(node.self())) {
+                return entry.instance();
+            }
+        }
+        return null;
+    }
+
+    /** Returns whether a client has the library too, and so is listed already. */
+    boolean hasTwin(Lease lease) {
+        for (CatalogEntry entry : node.catalog().all(lease.instance().service())) {
+            if (entry.isHeld()) {
+                break; // the own instances come first
+            }
+            if (lease.isTwinOf(entry.instance())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns whether a client has the library too, and its node has ended. */
+    boolean wasMember(Lease lease) {
+        return lease.hasGossipId()
+                && node.diagnostics().endedInstances().stream()
+                        .anyMatch(ended -> lease.hasGossipIdOf(ended.instance()));
+    }
+}

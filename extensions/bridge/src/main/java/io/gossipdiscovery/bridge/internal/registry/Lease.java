@@ -1,0 +1,112 @@
+package io.gossipdiscovery.bridge.internal.registry;
+
+import io.gossipdiscovery.model.Instance;
+
+import org.jspecify.annotations.Nullable;
+
+/** What one bridge knows about one client. Times are seconds of the {@link LeaseClock}. */
+public final class Lease {
+    /** The shortest lease of a client that may be talking to another server. */
+    static final long GRACE_SECONDS = 90;
+
+    /** Time for which a client stays unlisted after its own node has gone, so that it can stop. */
+    static final long STOP_SECONDS = 30;
+
+    /** The metadata that the starter puts into both of an application's registrations. */
+    private static final String GOSSIP_ID = "gossip-id";
+
+    final PortState port = new PortState();
+    final String ip;
+
+    /** Whether the node holds the instance. */
+    boolean isListed;
+
+    boolean isEnded;
+
+    private Instance packed;
+    private long durationSeconds;
+    private long endSeconds;
+
+    /** When the client was last seen as a member of the cluster, or null if it is none. */
+    private @Nullable Long memberSeconds;
+
+    Lease(Registration registration, Instance packed) {
+        this.packed = packed;
+        ip = registration.get(Field.IP);
+        durationSeconds = duration(registration);
+    }
+
+    private static long duration(Registration registration) {
+        return Math.max(1, Math.min(Integer.MAX_VALUE, registration.number(Field.LEASE_SECONDS)));
+    }
+
+    /** Returns the instance as the node holds it. */
+    Instance instance() {
+        return packed;
+    }
+
+    void update(Registration registration, Instance next) {
+        if (!gossipId(next).equals(gossipId(packed))) {
+            memberSeconds = null; // another process
+        }
+        packed = next;
+        durationSeconds = duration(registration);
+    }
+
+    /** Records a heartbeat or a registration. */
+    void renew(long now) {
+        endSeconds = now + durationSeconds;
+        port.heard();
+        if (memberSeconds != null && now - memberSeconds > STOP_SECONDS) {
+            memberSeconds = null; // it runs on without gossip
+        }
+    }
+
+    /** Gives the client time to find this bridge. */
+    void extend(long now) {
+        endSeconds = now + Math.max(durationSeconds, GRACE_SECONDS);
+    }
+
+    boolean isExpired(long now) {
+        return now > endSeconds + 1; // the clock is rounded down, and up to one tick old
+    }
+
+    void seenAsMember(long now) {
+        memberSeconds = now;
+    }
+
+    boolean isMember() {
+        return memberSeconds != null;
+    }
+
+    boolean shouldBeListed() {
+        return !isMember() && port.verdict() == PortState.Verdict.NONE;
+    }
+
+    /** Returns whether a member's own instance of the same service takes the client's place. */
+    boolean isTwinOf(Instance own) {
+        boolean isSameHost = own.host().equalsIgnoreCase(packed.host()) || own.host().equals(ip);
+        return own.id().equals(packed.id())
+                || isSameHost && own.port() == packed.port() && own.port() != 0
+                || hasGossipIdOf(own);
+    }
+
+    boolean hasGossipId() {
+        return !gossipId(packed).isEmpty();
+    }
+
+    boolean hasGossipIdOf(Instance own) {
+        return hasGossipId() && gossipId(packed).equals(gossipId(own));
+    }
+
+    private static String gossipId(Instance instance) {
+        return instance.metadata().getOrDefault(GOSSIP_ID, "");
+    }
+
+    /** Compares the IP address too, because the instances behind a proxy share its name. */
+    boolean hasAddressOf(Instance other) {
+        return other.port() == packed.port()
+                && other.host().equalsIgnoreCase(packed.host())
+                && Registration.unpack(other).get(Field.IP).equals(ip);
+    }
+}

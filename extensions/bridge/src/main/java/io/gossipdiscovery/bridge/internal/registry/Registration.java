@@ -1,0 +1,122 @@
+package io.gossipdiscovery.bridge.internal.registry;
+
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.StringJoiner;
+
+/**
+ * An instance as Eureka's clients see it. Immutable.
+ *
+ * @param instance has no metadata {@link #MARK}
+ * @param fields has every field
+ */
+public record Registration(Instance instance, Map<Field, String> fields) {
+    /**
+     * The metadata that marks a held instance as a client of Eureka's API. Its value has the fields
+     * that are not usual, such as {@code ip=10.0.0.7 t=1767225600000}.
+     */
+    public static final String MARK = "_eureka";
+
+    /** Returns whether a client has registered the instance through Eureka's API. */
+    public static boolean isMarked(CatalogEntry entry) {
+        return entry.hold().filter(hold -> hold.holding() == Holding.ELSEWHERE).isPresent()
+                && entry.instance().metadata().containsKey(MARK);
+    }
+
+    /** Returns the instance for the catalog, or throws an {@link IllegalArgumentException}. */
+    public Instance pack() {
+        StringJoiner mark = new StringJoiner(" ");
+        for (Field field : Field.values()) {
+            if (!get(field).equals(field.usual(instance, fields))) {
+                String value = field.shorten(get(field), instance);
+                mark.add(field.key + "=" + value.replace("%", "%25").replace(" ", "%20"));
+            }
+        }
+        Map<String, String> metadata = new HashMap<>(instance.metadata());
+        metadata.put(MARK, mark.toString());
+        return instance.withMetadata(metadata);
+    }
+
+    /** Reverses {@link #pack}. Any other instance gets the usual fields. Never throws. */
+    public static Registration unpack(Instance packed) {
+        Map<String, String> metadata = new HashMap<>(packed.metadata());
+        String mark = metadata.remove(MARK);
+        Instance instance = mark == null ? packed : packed.withMetadata(metadata);
+        Map<String, String> stored = new HashMap<>();
+        for (String pair : (mark == null ? "" : mark).split(" ")) {
+            String[] parts = pair.split("=", 2);
+            if (parts.length == 2) {
+                stored.put(parts[0], parts[1].replace("%20", " ").replace("%25", "%"));
+            }
+        }
+        Map<Field, String> fields = new EnumMap<>(Field.class);
+        for (Field field : Field.values()) {
+            String value = stored.get(field.key);
+            fields.put(
+                    field,
+                    value == null ? field.usual(instance, fields) : field.lengthen(value, instance));
+        }
+        return new Registration(instance, fields);
+    }
+
+    public Instance.Key key() {
+        return instance.key();
+    }
+
+    public String get(Field field) {
+        return fields.getOrDefault(field, "");
+    }
+
+    /** Returns a field as a number, or 0 if it is none. */
+    public long number(Field field) {
+        try {
+            return Long.parseLong(get(field));
+        } catch (NumberFormatException e) {
+            return 0;
+        }
+    }
+
+    /** Returns the status that an operator has set, or UNKNOWN. */
+    public InstanceStatus override() {
+        return status(get(Field.OVERRIDE));
+    }
+
+    /** Returns the status with one of Eureka's names, or UNKNOWN. */
+    public static InstanceStatus status(String name) {
+        return switch (name) {
+            case "UP", "DOWN", "STARTING", "OUT_OF_SERVICE" -> InstanceStatus.valueOf(name);
+            default -> InstanceStatus.UNKNOWN;
+        };
+    }
+
+    public Registration with(Field field, String value) {
+        Map<Field, String> changed = new EnumMap<>(fields);
+        changed.put(field, value);
+        return new Registration(instance, changed);
+    }
+
+    public Registration withStatus(InstanceStatus status, InstanceStatus override) {
+        return new Registration(instance.withStatus(status), fields)
+                .with(Field.OVERRIDE, override.name());
+    }
+
+    /**
+     * Returns this registration with the override of an earlier one. As in Eureka, an override does
+     * not hide that a client is starting or down.
+     */
+    Registration after(Registration earlier) {
+        InstanceStatus override =
+                earlier.override() == InstanceStatus.UNKNOWN ? override() : earlier.override();
+        boolean isRunning =
+                instance.status() == InstanceStatus.UP
+                        || instance.status() == InstanceStatus.OUT_OF_SERVICE;
+        boolean isOverridden = isRunning && override != InstanceStatus.UNKNOWN;
+        return withStatus(isOverridden ? override : instance.status(), override);
+    }
+}

@@ -1,0 +1,358 @@
+package io.gossipdiscovery.bridge.internal.registry;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.bridge.internal.http.Refusal;
+import io.gossipdiscovery.bridge.internal.runtime.Counters;
+import io.gossipdiscovery.bridge.internal.runtime.Counters.Count;
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * The leases of one bridge. Makes its node hold the instances that should be listed. Has no clock,
+ * does no I/O and is not thread-safe.
+ *
+ * <p>Bridges share only the catalog. Each has a lease of its own for the clients that talk to it.
+ * If a client falls silent, it may talk to another bridge, so a bridge only releases its own copy.
+ * It withdraws all copies only with evidence: a request, or a port that refuses.
+ *
+ * <p>If the node cannot hold an instance, a method throws a {@link Refusal} and changes nothing.
+ */
+public final class Registry {
+    /** Maximum number of leases, with those that are not listed. A further client gets 503. */
+    static final int MAX_LEASES = 4096;
+
+    private static final Logger log = LoggerFactory.getLogger(Registry.class);
+
+    private final GossipDiscovery node;
+    private final Cluster cluster;
+    private final Counters counters;
+    private final Consumer<Lease> onNewLease;
+    private final LeaseClock clock;
+    private final Map<Instance.Key, Lease> leases = new HashMap<>();
+
+    /** The latest keys that lost their address to another one, up to {@link #MAX_LEASES}. */
+    private final Set<Instance.Key> replaced = new LinkedHashSet<>();
+
+    private PortState.Machines machines = new PortState.Machines(0, 0);
+
+    public Registry(
+            GossipDiscovery node, Counters counters, Consumer<Lease> onNewLease, long nowNanos) {
+        this.node = node;
+        this.counters = counters;
+        this.onNewLease = onNewLease;
+        cluster = new Cluster(node);
+        clock = new LeaseClock(nowNanos);
+    }
+
+    /**
+     * Registers a client.
+     *
+     * @throws IllegalArgumentException if the registration is too large
+     */
+    public Lease register(Registration next) {
+        Registration earlier = find(next.key());
+        Lease lease = put(next.after(earlier == null ? next : earlier));
+        heard(lease);
+        replaceOthersAtAddress(lease);
+        return lease;
+    }
+
+    /**
+     * Renews a lease, also of an instance that only another bridge holds.
+     *
+     * @param dirty the client's {@link Field#DIRTY}, or 0
+     * @return null if the client must register again
+     */
+    public @Nullable Lease renew(Instance.Key key, long dirty) {
+        Registration known = find(key);
+        if (known == null || needsRegistration(known, dirty)) {
+            return null;
+        }
+        Instance theirs = cluster.heldByOthers(key); // may differ after a partition
+        if (theirs != null && needsRegistration(Registration.unpack(theirs), dirty)) {
+            return null;
+        }
+        Lease lease = leases.containsKey(key) ? leases.get(key) : put(known);
+        heard(lease);
+        return lease;
+    }
+
+    private static boolean needsRegistration(Registration known, long dirty) {
+        long knownDirty = known.number(Field.DIRTY);
+        return known.instance().status() == InstanceStatus.UNKNOWN
+                || knownDirty != 0 && dirty > knownDirty;
+    }
+
+    /**
+     * Replaces a registration in the name of an operator.
+     *
+     * @throws IllegalArgumentException if the registration is too large
+     */
+    public void change(Registration changed) {
+        put(changed);
+    }
+
+    /** Removes an instance from all bridges. Returns whether it was registered. */
+    public boolean cancel(Instance.Key key) {
+        if (find(key) == null) {
+            return false;
+        }
+        node.held().withdraw(key);
+        forget(key);
+        return true;
+    }
+
+    /**
+     * Registers or renews a client that an old server lists.
+     *
+     * @param before what that server listed the last time. If nothing has changed, a client that
+     *     has ended here does not come back: the server may list it for a long time
+     * @throws IllegalArgumentException if the registration is too large
+     */
+    public void copy(Registration listed, @Nullable Instance before) {
+        Registration known = find(listed.key());
+        long ahead = known == null ? 1 : listed.number(Field.DIRTY) - known.number(Field.DIRTY);
+        boolean isNews = before == null ? ahead > 0 : ahead >= 0 && !listed.pack().equals(before);
+        Lease lease;
+        if (isNews) {
+            lease = put(listed);
+            heard(lease);
+            replaceOthersAtAddress(lease);
+        } else {
+            lease = renew(listed.key(), 0);
+        }
+        if (lease != null) {
+            lease.extend(clock.seconds());
+        }
+    }
+
+    /** Returns what a client has registered at any bridge, also if this one does not list it. */
+    public @Nullable Registration find(Instance.Key key) {
+        Lease lease = leases.get(key);
+        Instance known = lease != null && isCurrent(lease) ? lease.instance() : cluster.heldByOthers(key);
+        return known == null ? null : Registration.unpack(known);
+    }
+
+    /** Returns the registration of a client that is listed as a member instead. */
+    public @Nullable Registration findMember(Instance.Key key) {
+        return leases.containsKey(key) && leases.get(key).isMember() ? find(key) : null;
+    }
+
+    /** Takes over the clients of bridges that have ended, and hides those that are members. */
+    public void catalogChanged() {
+        for (CatalogEntry entry : Cluster.clients(node.catalog())) {
+            Instance orphan = entry.instance();
+            if (entry.isOrphan()) {
+                Lease lease = leases.get(orphan.key());
+                if (lease == null || !isCurrent(lease)) {
+                    ifPossible(() -> put(Registration.unpack(orphan), orphan));
+                }
+            }
+        }
+        for (Lease lease : List.copyOf(leases.values())) {
+            if (cluster.hasTwin(lease) && isCurrent(lease)) {
+                lease.seenAsMember(clock.seconds());
+                apply(lease);
+            }
+        }
+    }
+
+    /** Ends the leases whose time is over. Call it at least once a second. */
+    public void tick(long nowNanos) {
+        clock.tick(nowNanos, node.diagnostics().isIsolated());
+        boolean hasHolderEnded = cluster.hasHolderEnded();
+        Map<String, Boolean> isFailing = new HashMap<>();
+        for (Lease lease : List.copyOf(leases.values())) {
+            if (!isCurrent(lease)) {
+                continue;
+            }
+            if (hasHolderEnded) {
+                lease.extend(clock.seconds()); // its heartbeats may have gone there
+            }
+            if (lease.isMember() && cluster.hasTwin(lease)) {
+                lease.seenAsMember(clock.seconds());
+            }
+            if (lease.isExpired(clock.seconds())) {
+                counters.add(Count.EUREKA_EXPIRED);
+                node.held().release(lease.instance().key());
+                forget(lease.instance().key());
+            } else if (lease.port.hasWorked()) {
+                isFailing.merge(lease.ip, lease.port.isFailing(), Boolean::logicalAnd);
+            }
+        }
+        int failing = (int) isFailing.values().stream().filter(it -> it).count();
+        machines = new PortState.Machines(isFailing.size(), failing);
+    }
+
+    /** Records the result of a probe. */
+    void probed(Lease lease, PortState.Result result) {
+        if (result == PortState.Result.LOCAL_ERROR) {
+            counters.add(Count.PROBE_ERRORS);
+        }
+        lease.port.probed(result, machines);
+        if (lease.isListed == lease.shouldBeListed() || !isCurrent(lease)) {
+            return;
+        }
+        Instance it = lease.instance();
+        if (lease.isListed && isChangedByOthers(lease)) { // the probe was about the old process
+            node.held().release(it.key());
+            forget(it.key());
+            return;
+        }
+        if (lease.isListed) {
+            boolean isRefused = lease.port.verdict() == PortState.Verdict.REFUSED;
+            counters.add(isRefused ? Count.PROBE_REFUSED : Count.PROBE_SILENT);
+            log.info(
+                    "The bridge no longer lists {}, because {}:{} {}",
+                    it.name(),
+                    it.host(),
+                    it.port(),
+                    isRefused ? "refuses connections" : "does not reply");
+        }
+        ifPossible(() -> apply(lease));
+    }
+
+    private Lease put(Registration registration) {
+        return put(registration, registration.pack());
+    }
+
+    /** Stores a registration. Keeps the lease and its probes if the address is the same. */
+    private Lease put(Registration registration, Instance packed) {
+        Lease old = leases.get(packed.key());
+        if (old != null && old.hasAddressOf(packed)) {
+            if (old.isListed) {
+                hold(packed);
+            }
+            old.update(registration, packed);
+            return old;
+        }
+        if (old == null && leases.size() >= MAX_LEASES) {
+            throw full("it has " + MAX_LEASES + " leases");
+        }
+        Lease lease = new Lease(registration, packed);
+        lease.extend(clock.seconds());
+        if (cluster.hasTwin(lease) || cluster.wasMember(lease)) {
+            lease.seenAsMember(clock.seconds());
+            node.held().withdraw(packed.key()); // of an earlier process with this id
+        }
+        apply(lease);
+        forget(packed.key());
+        leases.put(packed.key(), lease);
+        onNewLease.accept(lease);
+        return lease;
+    }
+
+    private void heard(Lease lease) {
+        lease.renew(clock.seconds());
+        if (cluster.hasTwin(lease)) {
+            lease.seenAsMember(clock.seconds());
+        }
+        apply(lease);
+    }
+
+    /** Holds or drops the instance, if the lease has changed its mind. */
+    private void apply(Lease lease) {
+        boolean isWanted = lease.shouldBeListed();
+        if (isWanted && !lease.isListed) {
+            hold(lease.instance());
+        } else if (!isWanted && lease.isListed) {
+            if (lease.port.verdict() == PortState.Verdict.SILENT) {
+                node.held().release(lease.instance().key()); // another bridge may reach it
+            } else {
+                node.held().withdraw(lease.instance().key());
+            }
+        }
+        lease.isListed = isWanted;
+    }
+
+    private void hold(Instance instance) {
+        try {
+            node.held().hold(instance, Holding.ELSEWHERE);
+        } catch (IllegalArgumentException e) {
+            throw full(String.valueOf(e.getMessage()));
+        } catch (IllegalStateException e) {
+            throw new Refusal(503, "This bridge is stopping.");
+        }
+    }
+
+    private Refusal full(String reason) {
+        if (counters.add(Count.EUREKA_FULL) == 1) {
+            log.warn(
+                    "The bridge is full and refuses further instances: {}. Further cases are only counted",
+                    reason);
+        }
+        return new Refusal(503, "This bridge is full: " + reason + ".");
+    }
+
+    private static void ifPossible(Runnable change) {
+        try {
+            change.run();
+        } catch (Refusal e) {
+            // The bridge is stopping, or has counted that it is full.
+        }
+    }
+
+    /**
+     * Withdraws the instances that had the address before a restart with a new id. It does so only
+     * once for each: one that comes back runs too, and the two must not remove each other for ever.
+     */
+    private void replaceOthersAtAddress(Lease lease) {
+        Instance next = lease.instance();
+        List<Instance> others = new ArrayList<>();
+        leases.values().forEach(it -> others.add(it.instance()));
+        node.catalog().all(next.service()).stream()
+                .filter(Registration::isMarked)
+                .forEach(entry -> others.add(entry.instance()));
+        for (Instance other : others) {
+            if (next.port() != 0
+                    && other.service().equals(next.service())
+                    && !other.id().equals(next.id())
+                    && lease.hasAddressOf(other)
+                    && !replaced.contains(next.key())
+                    && replaced.add(other.key())) {
+                cancel(other.key());
+            }
+        }
+        while (replaced.size() > MAX_LEASES) {
+            replaced.remove(replaced.iterator().next());
+        }
+    }
+
+    /** Returns false, and forgets the lease, if another bridge has changed or removed its copy. */
+    private boolean isCurrent(Lease lease) {
+        Instance.Key key = lease.instance().key();
+        if (!lease.isEnded
+                && (lease.isListed
+                        ? node.held().get(key).isEmpty()
+                        : !lease.isMember() && isChangedByOthers(lease))) {
+            forget(key);
+        }
+        return !lease.isEnded;
+    }
+
+    private boolean isChangedByOthers(Lease lease) {
+        Instance theirs = cluster.heldByOthers(lease.instance().key());
+        return theirs != null && !theirs.equals(lease.instance());
+    }
+
+    private void forget(Instance.Key key) {
+        Lease lease = leases.remove(key);
+        if (lease != null) {
+            lease.isEnded = true;
+        }
+    }
+}
