@@ -26,6 +26,7 @@ import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
 import io.gossipdiscovery.spring.internal.registration.OwnInstance;
 import io.gossipdiscovery.spring.internal.registration.RunnerWarning;
 import io.gossipdiscovery.spring.internal.registration.SettingsRefresh;
+import io.gossipdiscovery.spring.internal.settings.BridgePorts;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.internal.settings.TestIsolation;
 import io.gossipdiscovery.spring.node.GossipNode;
@@ -95,6 +96,7 @@ public final class GossipDiscoveryAutoConfiguration {
     GossipConfig gossipConfig(
             GossipDiscoveryProperties properties, NodeSettings settings, Environment environment) {
         LoopbackWarning.check(properties, environment);
+        BridgePorts.requireExtension(environment);
         return settings.first(properties);
     }
 

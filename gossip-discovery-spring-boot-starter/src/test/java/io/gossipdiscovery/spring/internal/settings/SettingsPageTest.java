@@ -28,13 +28,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Compares {@code docs/reference/settings.md} with the configuration metadata of the starter. To
+ * Compares {@code docs/reference/settings.md} with the configuration metadata of the starter and the bridge. To
  * write the table of the page again, run this test with {@code -Dsettings.rewrite=true}.
  */
 class SettingsPageTest {
     private static final Path DOCS = Path.of("../docs");
     private static final Path PAGE = DOCS.resolve("reference/settings.md");
     private static final Path README = Path.of("../README.md");
+    private static final Path BRIDGE =
+            DOCS.resolveSibling("extensions/bridge/src/main/resources/META-INF/spring-configuration-metadata.json");
     private static final String TABLE = "| property | default | meaning |\n|---|---|---|\n";
     private static final Pattern NAME =
             Pattern.compile("gossip\\.discovery(\\.[a-z][a-z-]*)+(?![a-z*])");
@@ -143,19 +145,21 @@ class SettingsPageTest {
                 : value.toString().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** Reads the properties of this starter, sorted by name. */
+    /** Reads the properties of this starter and of the bridge, sorted by name. */
     private static Map<String, Map<?, ?>> properties() {
         Map<String, Map<?, ?>> properties = new TreeMap<>();
         try (InputStream in =
                 GossipDiscoveryProperties.class.getResourceAsStream(
                         "/META-INF/spring-configuration-metadata.json")) {
             String json = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-            Object all = JsonParserFactory.getJsonParser().parseMap(json).get("properties");
-            for (Object entry : (List<?>) all) {
-                Map<?, ?> property = (Map<?, ?>) entry;
-                String name = (String) property.get("name");
-                if (name.startsWith(PREFIX + ".")) {
-                    properties.put(name, property);
+            for (String file : List.of(json, Files.readString(BRIDGE))) {
+                Object all = JsonParserFactory.getJsonParser().parseMap(file).get("properties");
+                for (Object entry : (List<?>) all) {
+                    Map<?, ?> property = (Map<?, ?>) entry;
+                    String name = (String) property.get("name");
+                    if (name.startsWith(PREFIX + ".")) {
+                        properties.put(name, property);
+                    }
                 }
             }
         } catch (IOException e) {

@@ -1,0 +1,73 @@
+package io.gossipdiscovery.spring.bridge;
+
+import io.gossipdiscovery.bridge.BridgeSettingException;
+import io.gossipdiscovery.bridge.internal.TextSettings;
+
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.UnboundElementsSourceFilter;
+import org.springframework.core.env.Environment;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.StreamSupport;
+
+/** Reads the settings under {@code gossip.discovery.bridge} as they are now. */
+final class BridgeProperties {
+    static final String PREFIX = "gossip.discovery.bridge.";
+
+    private static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of("gossip.discovery.bridge");
+    private static final List<String> LISTS = List.of("open", "copy-from", "no-probe");
+
+    private final Environment environment;
+
+    BridgeProperties(Environment environment) {
+        this.environment = environment;
+    }
+
+    TextSettings settings() {
+        Binder binder = Binder.get(environment);
+        return new TextSettings(
+                name ->
+                        LISTS.contains(name)
+                                ? String.join(",", binder.bind(PREFIX + name, Bindable.listOf(String.class)).orElseGet(List::of))
+                                : binder.bind(PREFIX + name, String.class).orElseGet(() -> ""));
+    }
+
+    /**
+     * Returns a setting that does not exist. Leaves out environment variables, as Spring Boot does:
+     * Kubernetes sets some for each of its services.
+     */
+    Optional<ConfigurationPropertyName> unknown() {
+        return StreamSupport.stream(ConfigurationPropertySources.get(environment).spliterator(), false)
+                .filter(new UnboundElementsSourceFilter()::apply)
+                .flatMap(source -> names(source).stream())
+                .filter(name -> TextSettings.NAMES.stream().noneMatch(known -> is(name, known)))
+                .findFirst();
+    }
+
+    private static List<ConfigurationPropertyName> names(ConfigurationPropertySource source) {
+        return source instanceof IterableConfigurationPropertySource all
+                ? all.stream().filter(ROOT::isAncestorOf).toList()
+                : List.of();
+    }
+
+    private static boolean is(ConfigurationPropertyName name, String known) {
+        ConfigurationPropertyName full = ROOT.append(known);
+        return full.equals(name) || LISTS.contains(known) && full.isParentOf(name) && name.isLastElementIndexed();
+    }
+
+    /** Throws if a setting does not exist. A typo must not leave a port without TLS or tokens. */
+    void check() {
+        Optional<ConfigurationPropertyName> unknown = unknown();
+        if (unknown.isPresent()) {
+            throw new BridgeSettingException(
+                    "%s is no setting. Those of %s are: %s."
+                            .formatted(unknown.get(), ROOT, String.join(", ", TextSettings.NAMES)));
+        }
+    }
+}

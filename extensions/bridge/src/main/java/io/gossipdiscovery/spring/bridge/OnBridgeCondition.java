@@ -1,0 +1,17 @@
+package io.gossipdiscovery.spring.bridge;
+
+import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
+import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+
+/** Matches if a port of the bridge is set. Also if a setting has a typo, so that it is reported. */
+final class OnBridgeCondition extends SpringBootCondition {
+    @Override
+    public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
+        BridgeProperties properties = new BridgeProperties(context.getEnvironment());
+        return properties.settings().hasPort() || properties.unknown().isPresent()
+                ? ConditionOutcome.match("gossip.discovery.bridge is set")
+                : ConditionOutcome.noMatch("gossip.discovery.bridge has no port");
+    }
+}

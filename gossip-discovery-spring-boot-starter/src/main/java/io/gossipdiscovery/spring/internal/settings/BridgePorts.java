@@ -1,0 +1,50 @@
+package io.gossipdiscovery.spring.internal.settings;
+
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.Environment;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.util.ClassUtils;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** What the starter knows of the extension {@code gossip-discovery-bridge}: its ports. */
+public final class BridgePorts {
+    private static final String PREFIX = GossipDiscoveryProperties.PREFIX + ".bridge.";
+    private static final List<String> APIS = List.of("eureka", "consul", "dns", "prometheus");
+
+    private BridgePorts() {}
+
+    /** Throws if a port is set that nothing would serve. */
+    public static void requireExtension(Environment environment) {
+        for (String api : APIS) {
+            if (!port(environment, api).isEmpty()
+                    && !ClassUtils.isPresent("io.gossipdiscovery.bridge.Bridge", null)) {
+                throw new InvalidGossipPropertyException(
+                        PREFIX + api,
+                        "is set, but the application lacks the bridge",
+                        "Add the dependency io.gossipdiscovery:gossip-discovery-bridge, or remove the setting.");
+            }
+        }
+    }
+
+    /** Keeps a test from opening the ports of production. It may still ask for port 0. */
+    static void turnOffFixedOnes(ConfigurableEnvironment environment) {
+        Map<String, Object> off = new HashMap<>();
+        for (String api : APIS) {
+            if (!port(environment, api).matches("0?")) {
+                off.put(PREFIX + api, "");
+                off.put(PREFIX + "open", "");
+            }
+        }
+        if (!off.isEmpty()) {
+            environment.getPropertySources().addFirst(new MapPropertySource("gossipDiscoveryTestBridge", off));
+        }
+    }
+
+    private static String port(Environment environment, String api) {
+        return Binder.get(environment).bind(PREFIX + api, String.class).orElseGet(() -> "").strip();
+    }
+}
