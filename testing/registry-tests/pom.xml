@@ -69,6 +69,14 @@
             <artifactId>spring-cloud-config-server</artifactId>
             <scope>test</scope>
         </dependency>
+        <!-- Makes the build write gossip.jar first. Its log must not be on the class path. -->
+        <dependency>
+            <groupId>io.gossipdiscovery</groupId>
+            <artifactId>gossip-discovery-cli</artifactId>
+            <version>${project.version}</version>
+            <type>pom</type>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <build>

@@ -26,7 +26,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /** Real nodes on loopback, and the command line that reads them. */
-final class TestCluster implements AutoCloseable {
+public final class TestCluster implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(40);
 
     private final List<GossipDiscovery> nodes = new ArrayList<>();
@@ -151,7 +151,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     /** Waits for a condition. The limit only ends a failed test. */
-    static void await(BooleanSupplier condition) {
+    public static void await(BooleanSupplier condition) {
         long deadline = System.nanoTime() + LIMIT.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() > deadline) {

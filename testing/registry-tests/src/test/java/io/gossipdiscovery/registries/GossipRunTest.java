@@ -1,0 +1,173 @@
+package io.gossipdiscovery.registries;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.gossipdiscovery.spring.node.GossipNode;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.cloud.client.loadbalancer.LoadBalanced;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.web.client.RestClient;
+
+import java.io.File;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Restarts Python servers under {@code gossip run}, one after the other, while Spring calls them. */
+class GossipRunTest {
+    private static final Path JAR = Path.of("../../extensions/cli/target/gossip.jar");
+    private static final Duration LIMIT = Duration.ofSeconds(90);
+
+    /** Has one thread, and ends at once on SIGTERM. Answers with its name. */
+    private static final String SERVER =
+            """
+            import sys
+            from http.server import BaseHTTPRequestHandler, HTTPServer
+
+            class Handler(BaseHTTPRequestHandler):
+                def do_GET(self):
+                    self.rfile.read(int(self.headers.get("Content-Length", 0)))
+                    self.send_response(200)
+                    self.send_header("Content-Length", len(sys.argv[2]))
+                    self.send_header("Connection", "close")
+                    self.end_headers()
+                    self.wfile.write(sys.argv[2].encode())
+
+                do_POST = do_GET
+
+                def log_message(self, *any):
+                    pass
+
+            HTTPServer(("127.0.0.1", int(sys.argv[1])), Handler).serve_forever()
+            """;
+
+    private final List<Process> processes = new ArrayList<>();
+    private final Map<String, Integer> answers = new ConcurrentHashMap<>();
+    private final List<String> failures = new CopyOnWriteArrayList<>();
+    private final ScheduledExecutorService load = Executors.newScheduledThreadPool(2);
+
+    @TempDir private Path folder;
+
+    @EnableAutoConfiguration
+    static class Caller {
+        @Bean
+        @LoadBalanced
+        RestClient.Builder balanced() {
+            return RestClient.builder();
+        }
+    }
+
+    @AfterEach
+    void stop() {
+        load.shutdownNow();
+        for (Process process : processes) {
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            process.destroyForcibly();
+        }
+    }
+
+    @Test
+    void aRollingRestartFailsNoCall() throws Exception {
+        assumeTrue(
+                Stream.of(System.getenv("PATH").split(File.pathSeparator))
+                        .anyMatch(it -> Files.isExecutable(Path.of(it, "python3"))),
+                "needs python3");
+        assertThat(JAR).as("./dev registry builds it").exists();
+        try (ConfigurableApplicationContext caller = startCaller()) {
+            GossipNode node = caller.getBean(GossipNode.class);
+            String seed = node.discovery().self().address().toString();
+            int[] ports = {freePort(), freePort()};
+            Process[] old = {run(seed, ports[0], "old-0"), run(seed, ports[1], "old-1")};
+            await().atMost(LIMIT).until(() -> node.discovery().route("orders").instances().size() == 2);
+            RestClient orders = caller.getBean("balanced", RestClient.Builder.class).baseUrl("http://orders/").build();
+            callOften(orders, false);
+            callOften(orders, true);
+            awaitCalls("old-0");
+            awaitCalls("old-1");
+
+            for (int i = 0; i < old.length; i++) {
+                old[i].destroy();
+                assertThat(old[i].waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+                assertThat(old[i].exitValue()).isEqualTo(128 + 15);
+                run(seed, ports[i], "new-" + i);
+                awaitCalls("new-" + i);
+            }
+
+            load.shutdown();
+            assertThat(load.awaitTermination(LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+            System.out.println("Answers: " + answers + ", failed calls: " + failures.size());
+            assertThat(failures).isEmpty();
+        }
+    }
+
+    private static ConfigurableApplicationContext startCaller() {
+        return new SpringApplicationBuilder(Caller.class)
+                .web(WebApplicationType.NONE)
+                .properties(
+                        "spring.application.name=shop",
+                        "spring.cloud.compatibility-verifier.enabled=false",
+                        "spring.cloud.config.enabled=false",
+                        "spring.cloud.consul.enabled=false",
+                        "eureka.client.enabled=false",
+                        "gossip.discovery.bind.port=0",
+                        "gossip.discovery.seeds=")
+                .run();
+    }
+
+    private Process run(String seed, int port, String name) throws IOException {
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(List.of("-XX:TieredStopAtLevel=1", "-jar", JAR.toString(), "run"));
+        command.addAll(List.of("--seed", seed, "--bind-port", "0", "--service", "orders", "--port", "" + port));
+        command.addAll(List.of("--", "python3", "-c", SERVER, "" + port, name));
+        Process process =
+                new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(folder.resolve(name).toFile()).start();
+        processes.add(process);
+        return process;
+    }
+
+    /** A POST gets no second attempt, so it shows each failure. */
+    private void callOften(RestClient orders, boolean isPost) {
+        Runnable call =
+                () -> {
+                    try {
+                        var request = isPost ? orders.post().body("order") : orders.get();
+                        answers.merge(request.retrieve().body(String.class), 1, Integer::sum);
+                    } catch (RuntimeException e) {
+                        failures.add((isPost ? "POST: " : "GET: ") + e);
+                    }
+                };
+        load.scheduleWithFixedDelay(call, 0, 2, TimeUnit.MILLISECONDS);
+    }
+
+    private void awaitCalls(String name) {
+        await().atMost(LIMIT).until(() -> answers.getOrDefault(name, 0) >= 20 || !failures.isEmpty());
+    }
+
+    private static int freePort() throws IOException {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return socket.getLocalPort();
+        }
+    }
+}
