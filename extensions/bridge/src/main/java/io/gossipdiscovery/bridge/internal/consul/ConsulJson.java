@@ -43,7 +43,7 @@ record ConsulJson(String datacenter) {
         JsonObject json = new JsonObject();
         json.addProperty("ID", uuid(entry.node()));
         json.addProperty("Node", entry.node());
-        json.addProperty("Address", entry.address());
+        json.addProperty("Address", entry.instance().host());
         json.addProperty("Datacenter", datacenter);
         json.add("TaggedAddresses", new JsonObject());
         json.add("Meta", new JsonObject());
@@ -58,7 +58,7 @@ record ConsulJson(String datacenter) {
         json.addProperty("ID", entry.instance().id());
         json.addProperty("Service", entry.service());
         json.add("Tags", texts(Tags.of(entry.instance())));
-        json.addProperty("Address", entry.address());
+        json.addProperty("Address", entry.instance().host());
         json.add("Meta", meta(entry.instance()));
         json.addProperty("Port", entry.instance().port());
         json.add("Weights", weights);

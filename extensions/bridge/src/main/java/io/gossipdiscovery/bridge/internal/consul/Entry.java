@@ -35,18 +35,12 @@ record Entry(String service, Instance instance, Route.@Nullable Reason leftOut) 
         all.putIfAbsent(List.of(node(), instance.id()), this);
     }
 
-    /** Returns the host. An IPv6 address has no brackets. */
-    String address() {
-        String host = instance.host();
-        return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
-    }
-
     /**
      * Returns the name of Consul's node. It has the port, because Traefik merges the instances of a
      * node whose ids differ only in punctuation. It stays if another member holds the instance.
      */
     String node() {
-        return address() + "-" + instance.port();
+        return instance.host() + "-" + instance.port();
     }
 
     boolean isPassing() {

@@ -95,7 +95,7 @@ public record PrometheusTargets(GossipDiscovery node, BooleanSupplier isReady, H
         Map<String, String> metadata = instance.metadata();
         String host = metadata.getOrDefault(Instance.MANAGEMENT_ADDRESS, instance.host());
         String port = metadata.getOrDefault(PORT, Integer.toString(instance.port()));
-        return (host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host) + ":" + port;
+        return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
     }
 
     private static JsonObject labels(MonitoredInstance it) {

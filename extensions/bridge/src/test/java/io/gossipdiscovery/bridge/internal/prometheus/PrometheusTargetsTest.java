@@ -1,0 +1,73 @@
+package io.gossipdiscovery.bridge.internal.prometheus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonParser;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.bridge.internal.http.Response;
+import io.gossipdiscovery.bridge.internal.runtime.ServedNode;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+class PrometheusTargetsTest {
+    private final ServedNode bridge = new ServedNode();
+
+    @BeforeEach
+    void start() {
+        bridge.serve(new PrometheusTargets(bridge.node, bridge.isReady::get, any -> CompletableFuture.completedFuture(Response.empty(204))));
+    }
+
+    @AfterEach
+    void stop() {
+        bridge.close();
+    }
+
+    @Test
+    void aHeldInstanceIsATargetOnlyIfItNamesThePortOfItsMetrics() {
+        bridge.hold(
+                Instance.of("db", "db", "127.0.0.2", 5432),
+                Instance.of("old", "a", "::1", 80).withStatus(InstanceStatus.DOWN).withMetadata(Map.of("management.port", "81")));
+
+        assertThat(JsonParser.parseString(bridge.get("/prometheus").body()))
+                .isEqualTo(JsonParser.parseString("""
+                        [{targets: ['[::1]:81'], labels: {__scheme__: http, service: old,
+                          __meta_gossip_service: old, __meta_gossip_id: a, __meta_gossip_version: '',
+                          __meta_gossip_zone: '', __meta_gossip_status: DOWN,
+                          __meta_gossip_metadata_management_port: '81'}}]"""));
+    }
+
+    @Test
+    void aCrashedInstanceStaysForAWhileIfAnotherOneRuns() {
+        try (GossipDiscovery other = GossipDiscovery.start(bridge.node.config().seeds(bridge.node.self().address().toString()))) {
+            other.register(Instance.of("orders", "a", "127.0.0.1", 80));
+            bridge.await(() -> bridge.node.catalog().all("orders").size() == 1);
+        }
+        bridge.await(() -> bridge.node.catalog().all("orders").isEmpty());
+        Instant later = Instant.now().plus(Duration.ofMinutes(16));
+        assertThat(MonitoredInstance.list(bridge.node, later)).extracting(MonitoredInstance::status).containsExactly("DEAD");
+
+        bridge.hold(Instance.of("orders", "b", "127.0.0.1", 81));
+
+        assertThat(MonitoredInstance.list(bridge.node, Instant.now())).extracting(MonitoredInstance::status).containsExactly("UP", "DEAD");
+        assertThat(MonitoredInstance.list(bridge.node, later)).extracting(MonitoredInstance::status).containsExactly("UP");
+    }
+
+    @Test
+    void otherRequestsGetNoList() {
+        assertThat(bridge.get("/other").statusCode()).isEqualTo(204);
+        assertThat(bridge.get("/prometheus?service=orders").statusCode()).isEqualTo(400);
+        assertThat(bridge.send("POST", "/prometheus").join().statusCode()).isEqualTo(405);
+        bridge.isReady.set(false);
+        assertThat(bridge.get("/prometheus").statusCode()).isEqualTo(503);
+    }
+}
