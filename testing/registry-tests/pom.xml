@@ -16,12 +16,19 @@
 
     <properties>
         <automatic.module.name>io.gossipdiscovery.registries</automatic.module.name>
+        <!-- ./dev clients runs the tests with the tag "clients". Those with "bench" print figures. -->
+        <test.excluded>clients,bench</test.excluded>
     </properties>
 
     <dependencies>
         <dependency>
             <groupId>io.gossipdiscovery</groupId>
             <artifactId>gossip-discovery-spring-boot-starter</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.gossipdiscovery</groupId>
+            <artifactId>gossip-discovery-bridge</artifactId>
             <scope>test</scope>
         </dependency>
         <dependency>
@@ -90,6 +97,11 @@
                     <!-- The tests mostly wait for the caches of the other registries. -->
                     <forkCount>2</forkCount>
                     <reuseForks>false</reuseForks>
+                    <systemPropertyVariables>
+                        <spring-boot.version>${spring-boot.version}</spring-boot.version>
+                        <spring-cloud.version>${spring-cloud.version}</spring-cloud.version>
+                        <maven.repo.local>${settings.localRepository}</maven.repo.local>
+                    </systemPropertyVariables>
                 </configuration>
             </plugin>
         </plugins>

@@ -1,0 +1,87 @@
+package io.gossipdiscovery.registries.clients;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** A version of Spring Boot and Spring Cloud on which {@link OldApplication} can run. */
+public enum SpringLine {
+    BOOT_2_7("2.7.18", "2021.0.9"),
+    BOOT_3_5("3.5.16", "2025.0.0"),
+    BOOT_4(System.getProperty("spring-boot.version"), System.getProperty("spring-cloud.version"));
+
+    public static final String EUREKA = "spring-cloud-starter-netflix-eureka-client";
+    public static final String CONSUL = "spring-cloud-starter-consul-discovery";
+
+    private final String boot;
+    private final String cloud;
+
+    SpringLine(String boot, String cloud) {
+        this.boot = boot;
+        this.cloud = cloud;
+    }
+
+    /**
+     * Starts the application in a process of its own, and returns at once.
+     *
+     * @param starter {@link #EUREKA} or {@link #CONSUL}
+     * @param settings each has the form {@code name=value}. A later one overrides an earlier one
+     */
+    public Child start(String starter, String name, int port, List<String> settings) {
+        List<String> all = new ArrayList<>();
+        all.add("spring.application.name=" + name);
+        all.add("server.address=127.0.0.1");
+        all.add("server.port=" + port);
+        all.add("spring.main.banner-mode=off");
+        all.add("logging.pattern.console=%p %logger %m%n");
+        all.addAll(settings);
+        Map<String, String> arguments = new LinkedHashMap<>();
+        all.forEach(pair -> arguments.put(pair.substring(0, pair.indexOf('=')), "--" + pair));
+        try {
+            String classPath = classPath(starter);
+            return Child.java(name, classPath, OldApplication.class, arguments.values());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Asks Maven the first time. Test classes that run at the same time may both do so. */
+    private synchronized String classPath(String starter) throws IOException {
+        Path known = Child.FOLDER.resolve(starter + "-" + boot + "-" + cloud + ".txt");
+        Path folder = Files.createTempDirectory(Files.createDirectories(Child.FOLDER), "spring");
+        if (!Files.exists(known)) {
+            copy("/clients/pom.xml", folder.resolve("pom.xml"));
+            Path output = folder.resolve("class-path.txt");
+            Child.run(
+                    "mvn",
+                    "--batch-mode",
+                    "--quiet",
+                    "--file=" + folder.resolve("pom.xml"),
+                    "-Dmaven.repo.local=" + System.getProperty("maven.repo.local"),
+                    "-Dboot=" + boot,
+                    "-Dcloud=" + cloud,
+                    "-Dstarter=" + starter,
+                    "-Dmdep.outputFile=" + output,
+                    "dependency:build-classpath");
+            Files.move(output, known, StandardCopyOption.ATOMIC_MOVE);
+        }
+        String file = OldApplication.class.getName().replace('.', '/') + ".class";
+        copy("/" + file, folder.resolve(file));
+        return folder + File.pathSeparator + Files.readString(known).strip();
+    }
+
+    static void copy(String resource, Path to) throws IOException {
+        Files.createDirectories(to.getParent());
+        try (InputStream in = SpringLine.class.getResourceAsStream(resource)) {
+            Files.write(to, in.readAllBytes());
+        }
+    }
+}
