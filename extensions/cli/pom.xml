@@ -68,6 +68,8 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-failsafe-plugin</artifactId>
                 <configuration>
+                    <!-- The tests compare gossip.jar with the original jars of its libraries. -->
+                    <classesDirectory>${project.build.outputDirectory}</classesDirectory>
                     <excludedGroups>${test.excluded}</excludedGroups>
                 </configuration>
             </plugin>
