@@ -55,6 +55,13 @@
             <artifactId>assertj-core</artifactId>
             <scope>test</scope>
         </dependency>
+        <!-- For the classes of the bridge, before the build has made its jar. -->
+        <dependency>
+            <groupId>dnsjava</groupId>
+            <artifactId>dnsjava</artifactId>
+            <version>${dnsjava.version}</version>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <build>
@@ -96,8 +103,6 @@
                                         <exclude>META-INF/io.netty.versions.properties</exclude>
                                         <exclude>module-info.class</exclude>
                                         <!-- They name classes that are left out, or that need other libraries. -->
-                                        <exclude>META-INF/services/java.*</exclude>
-                                        <exclude>META-INF/services/sun.*</exclude>
                                         <exclude>META-INF/services/reactor.*</exclude>
                                         <exclude>META-INF/spring*/**</exclude>
                                         <exclude>io/gossipdiscovery/spring/**</exclude>
@@ -116,12 +121,6 @@
                                     <excludes>
                                         <exclude>META-INF/LICENSE</exclude>
                                         <exclude>META-INF/THIRD-PARTY.txt</exclude>
-                                    </excludes>
-                                </filter>
-                                <filter>
-                                    <artifact>dnsjava:dnsjava</artifact>
-                                    <excludes>
-                                        <exclude>META-INF/LICENSE</exclude>
                                     </excludes>
                                 </filter>
                             </filters>

@@ -2,6 +2,8 @@ package io.gossipdiscovery.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossipdiscovery.bridge.Bridge;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -63,7 +65,7 @@ class JarIT {
                             .map(ZipEntry::getName)
                             .filter(name -> name.endsWith(".class"))
                             .map(name -> name.substring(0, name.lastIndexOf('/')).replace('/', '.'))
-                            .filter(name -> !name.startsWith("io.gossipdiscovery"))
+                            .filter(name -> !name.startsWith("io.gossipdiscovery") || name.contains(".shaded."))
                             .map(
                                     name ->
                                             listed.stream()
@@ -88,7 +90,18 @@ class JarIT {
                 .containsIgnoringWhitespaces(read(slf4j, "META-INF/LICENSE.txt"));
     }
 
-    /** On Java 18 and later, a name service without its class breaks each look-up of a host. */
+    /** Spring Boot and Java act on classes and files of Gson and dnsjava, if they find them. */
+    @Test
+    void theJarOfTheBridgeShowsNoLibraryToAnApplication() throws IOException, URISyntaxException {
+        Path bridge = Path.of(Bridge.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+
+        try (ZipFile jar = new ZipFile(bridge.toFile())) {
+            assertThat(jar.stream().filter(it -> !it.isDirectory()).map(ZipEntry::getName))
+                    .allMatch(name -> name.matches("io/gossipdiscovery/.*|META-INF/(?!services|versions).*"));
+        }
+        assertThat(read(JAR, THIRD_PARTY).lines()).containsAll(read(bridge, THIRD_PARTY).lines().toList());
+    }
+
     @Test
     void theJarOffersNoServiceButItsLog() throws IOException {
         try (ZipFile jar = new ZipFile(JAR.toFile())) {
