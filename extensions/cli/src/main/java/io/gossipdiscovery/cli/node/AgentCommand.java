@@ -157,6 +157,7 @@ public final class AgentCommand implements Callable<Integer> {
                 boolean isProbed = !trusted.matches(service.instance().service());
                 probes.scheduleWithFixedDelay(() -> check(service, isProbed), 0, 1, TimeUnit.SECONDS);
             }
+            SmallHeap.keep();
             stopped.await();
         } finally {
             probes.shutdown();

@@ -69,6 +69,8 @@ final class NodeOptions {
      * @throws IllegalArgumentException if an option is wrong. The message names it
      */
     GossipDiscovery start(SharedOptions shared) {
+        // Netty needs it only for the names of channels, and warns if it finds no network card.
+        System.setProperty("io.netty.machineId", "02:00:00:00:00:01");
         try {
             return start(config(shared));
         } catch (IllegalArgumentException | StartFailedException e) {

@@ -145,6 +145,7 @@ public final class RunCommand implements Callable<Integer> {
         List<String> keys = node.config().security().keys().stream().map(String::strip).filter(it -> it.endsWith("=")).toList();
         child.environment().keySet().removeIf(name -> name.startsWith(Cluster.KEY_VARIABLE));
         child.environment().values().removeIf(value -> keys.stream().anyMatch(value::contains));
+        SmallHeap.keep();
         return program.run(child);
     }
 
