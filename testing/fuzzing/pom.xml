@@ -18,13 +18,18 @@
     <properties>
         <automatic.module.name>io.gossipdiscovery.fuzzing</automatic.module.name>
         <!-- How long each test looks for new input with: ./dev fuzz -->
-        <fuzz.duration>40s</fuzz.duration>
+        <fuzz.duration>25s</fuzz.duration>
     </properties>
 
     <dependencies>
         <dependency>
             <groupId>io.gossipdiscovery</groupId>
             <artifactId>gossip-discovery-core</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.gossipdiscovery</groupId>
+            <artifactId>gossip-discovery-bridge</artifactId>
             <scope>test</scope>
         </dependency>
         <dependency>

@@ -45,7 +45,7 @@ public final class DnsAnswers {
     /** The size of an answer by UDP that every client accepts. */
     private static final int MIN_BYTES = 512;
 
-    /** The bytes of a record before its data, if its name points to the question. */
+    /** The bytes of a record before its data, if its name points to an earlier one. */
     private static final int RECORD_BYTES = 12;
 
     /** The way of a query, and the maximum size of its answer. Further records are left out. */
@@ -145,7 +145,7 @@ public final class DnsAnswers {
         if (transport == Transport.TCP) {
             answer.getHeader().unsetFlag(Flags.TC); // the client has no better way to ask
         }
-        return answer.toWire(maxBytes); // leaves out additional records that do not fit
+        return answer.toWire();
     }
 
     private static @Nullable Header header(byte[] packet) {
@@ -248,6 +248,7 @@ public final class DnsAnswers {
         int room = maxBytes - answer.toWire().length;
         Set<InetAddress> addresses = new HashSet<>();
         Set<InetSocketAddress> added = new HashSet<>();
+        List<Record> targets = new ArrayList<>();
         for (InetSocketAddress instance : instances) {
             InetAddress address = instance.getAddress();
             boolean isNew = addresses.add(address);
@@ -269,7 +270,15 @@ public final class DnsAnswers {
             }
             answer.addRecord(record, Section.ANSWER);
             if (isNew && record instanceof SRVRecord srv) {
-                answer.addRecord(record(srv.getTarget(), address), Section.ADDITIONAL);
+                targets.add(record(srv.getTarget(), address));
+            }
+        }
+        // A client asks for the addresses that do not fit, so the answer is complete without them.
+        for (Record target : targets) {
+            int nameBytes = target.getName().length() - domain.length();
+            room -= nameBytes + RECORD_BYTES + target.rdataToWireCanonical().length;
+            if (room >= 0) {
+                answer.addRecord(target, Section.ADDITIONAL);
             }
         }
     }

@@ -134,7 +134,7 @@ class DnsAnswersTest {
     void aCutAnswerHasOtherInstancesEachTime() throws IOException {
         Message query = query("many.service.consul", Type.A);
 
-        assertThat(data(ask(query), Section.ANSWER)).isNotEqualTo(data(ask(query), Section.ANSWER));
+        assertThat(data(ask(query), Section.ANSWER)).hasSize(29).isNotEqualTo(data(ask(query), Section.ANSWER));
     }
 
     @Test

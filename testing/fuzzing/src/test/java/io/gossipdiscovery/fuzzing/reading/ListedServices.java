@@ -1,0 +1,47 @@
+package io.gossipdiscovery.fuzzing.reading;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.bridge.BridgeConfig;
+import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
+import io.gossipdiscovery.bridge.internal.runtime.Counters;
+import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.model.Instance;
+import io.netty.channel.embedded.EmbeddedChannel;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** A node with fixed services, and an event loop whose time the test controls. */
+final class ListedServices implements AutoCloseable {
+    final EmbeddedChannel channel = new EmbeddedChannel();
+    private final GossipDiscovery node =
+            GossipDiscovery.start(GossipConfig.local().cluster("fuzz-" + UUID.randomUUID()).bind("127.0.0.1", 0));
+    final BridgeContext context = new BridgeContext(node, BridgeConfig.create(), channel.eventLoop(), new Counters());
+
+    ListedServices() {
+        List<Instance> all = new ArrayList<>();
+        all.add(Instance.of("a.b", "six", "::1", 80).withMetadata(Map.of("tag.0", "v1.2")));
+        for (int i = 1; i <= 40; i++) {
+            all.add(Instance.of("orders", "i" + i, "127.0.0." + i, 80));
+        }
+        node.replace(List.of(), all);
+        CompletableFuture<Boolean> isListed = new CompletableFuture<>();
+        node.watch(
+                catalog -> {
+                    if (!catalog.services().isEmpty()) {
+                        isListed.complete(true);
+                    }
+                });
+        isListed.orTimeout(30, TimeUnit.SECONDS).join();
+    }
+
+    @Override
+    public void close() {
+        node.close();
+        channel.close();
+    }
+}

@@ -1,0 +1,108 @@
+package io.gossipdiscovery.registries.readers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonParser;
+
+import io.gossipdiscovery.bridge.Api;
+import io.gossipdiscovery.model.Instance;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Sends the same requests to a real Consul and to the bridge, which have the same instance. */
+class SameAsConsulTest {
+    private static final String REGISTRATION =
+            """
+            {"ID": "a", "Name": "orders", "Address": "127.0.0.2", "Port": 80, "Tags": ["new"],
+             "Meta": {"zone": "eu", "version": "2", "secure": "false"},
+             "Check": {"TTL": "1h", "Status": "passing"}}""";
+
+    private static final int PORT = Program.freePort();
+    private static Program consul;
+    private static Shop shop;
+
+    @BeforeAll
+    static void start(@TempDir Path directory) throws Exception {
+        consul =
+                new Program(directory, "consul", "agent", "-dev", "-bind=127.0.0.1", "-dns-port=-1", "-grpc-port=-1", "-serf-wan-port=-1",
+                        "-http-port=" + PORT, "-server-port=" + Program.freePort(), "-serf-lan-port=" + Program.freePort(), "-hcl=disable_update_check=true");
+        shop = new Shop();
+        shop.start(Instance.of("orders", "a", "127.0.0.2", 80).withVersion("2").withMetadata(Map.of("zone", "eu", "tag.0", "new")));
+        await().atMost(Shop.LIMIT).ignoreExceptions()
+                .until(() -> Shop.send(PORT, "PUT", "/v1/agent/service/register", REGISTRATION).statusCode() == 200);
+        await().atMost(Shop.LIMIT).ignoreExceptions()
+                .until(() -> Shop.send(PORT, "GET", "/v1/health/state/passing", "").body().contains("service:a"));
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        if (consul != null) {
+            consul.close();
+        }
+        if (shop != null) {
+            shop.close();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "health/service/orders", "health/service/ORDERS?passing&tag=NEW&dc=dc1&stale=&near=_agent",
+        "health/service/orders?tag=old", "health/service/none", "health/service/orders?index=1&wait=1ms",
+        "health/checks/orders", "health/state/any", "health/state/passing", "health/state/critical",
+        "catalog/services", "catalog/service/orders", "catalog/nodes", "catalog/datacenters",
+        "agent/self", "agent/services", "status/leader", "status/peers",
+        "health/service/orders?dc=us", "health/service/orders?passing=x", "health/service/orders?index=x",
+        "health/service/orders?wait=x", "health/service/", "nothing"})
+    void eachFieldAndHeaderHasConsulsNameAndType(String path) throws Exception {
+        HttpResponse<String> theirs = Shop.send(PORT, "GET", "/v1/" + path, "");
+        HttpResponse<String> ours = Shop.send(shop.port(Api.CONSUL), "GET", "/v1/" + path, "");
+
+        assertThat(ours.statusCode()).isEqualTo(theirs.statusCode());
+        if (ours.statusCode() == 200) {
+            Set<String> ourFields = fields("", JsonParser.parseString(ours.body()));
+            Set<String> theirFields = fields("", JsonParser.parseString(theirs.body()));
+            assertThat(ourFields).isSubsetOf(theirFields);
+            assertThat(ourFields.size() > 1).as("has content").isEqualTo(theirFields.size() > 1);
+            assertThat(headers(ours)).isEqualTo(headers(theirs));
+        }
+    }
+
+    /** Returns the path and type of each value. */
+    private static Set<String> fields(String path, JsonElement json) {
+        Set<String> all = new TreeSet<>();
+        if (json.isJsonObject()) {
+            all.add(path + " object");
+            json.getAsJsonObject().asMap().forEach((name, it) -> all.addAll(fields(path + "." + name, it)));
+        } else if (json.isJsonArray()) {
+            all.add(path + " array");
+            json.getAsJsonArray().forEach(it -> all.addAll(fields(path + "[]", it)));
+        } else {
+            all.add(path + " " + json.toString().replaceAll("^\".*", "text").replaceAll("^\\d+$", "number").replaceAll("true|false", "boolean"));
+        }
+        return all;
+    }
+
+    /** Returns Consul's headers, except those about its servers and ACLs, which we do not have. */
+    private static Set<String> headers(HttpResponse<String> response) {
+        Set<String> all = new TreeSet<>();
+        response.headers().map().forEach(
+                (name, values) -> {
+                    if (name.matches("content-type|x-consul-(?!effective|default|query).*")) {
+                        all.add(name + values.toString().replaceAll("\\d+", "number"));
+                    }
+                });
+        return all;
+    }
+}

@@ -1,0 +1,170 @@
+package io.gossipdiscovery.registries.readers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import com.sun.net.httpserver.HttpServer;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.bridge.Api;
+import io.gossipdiscovery.bridge.Bridge;
+import io.gossipdiscovery.bridge.BridgeConfig;
+import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.Instance;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
+
+/**
+ * A cluster with a bridge and the service {@code orders}. Each instance has a loopback address of
+ * its own, and names it in its answers. It still answers after its node has ended, so only the
+ * bridge can make a proxy avoid it.
+ */
+final class Shop implements AutoCloseable {
+    static final Duration LIMIT = Duration.ofSeconds(60);
+    static final String FIRST = "127.0.0.2";
+    static final String SECOND = "127.0.0.3";
+
+    private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+    private final GossipConfig config = GossipConfig.local().cluster("test-" + UUID.randomUUID()).bind("127.0.0.1", 0);
+    final GossipDiscovery node = GossipDiscovery.start(config);
+    private final Bridge bridge =
+            Bridge.start(node, BridgeConfig.create().withPort(Api.CONSUL, "0").withPort(Api.DNS, "0").withPort(Api.PROMETHEUS, "0"));
+    private final List<GossipDiscovery> nodes = new ArrayList<>(List.of(node));
+    private final List<HttpServer> servers = new ArrayList<>();
+    private final Set<String> hosts = new HashSet<>();
+
+    /** The port of all instances. */
+    final int port = Program.freePort();
+
+    Shop() {
+        await().atMost(LIMIT).until(bridge::isReady);
+    }
+
+    int port(Api api) {
+        return bridge.addresses().get(api).getPort();
+    }
+
+    /** Returns a configuration of the guide, with the ports of this test in place of the usual. */
+    String configure(String text, int proxyPort) {
+        Map<String, Integer> ports = Map.of("8500", port(Api.CONSUL), "8600", port(Api.DNS), "8700", port(Api.PROMETHEUS), "8000", port, "8080", proxyPort);
+        return Pattern.compile("\\b8[05678][08]0\\b").matcher(text).replaceAll(it -> ports.get(it.group()).toString());
+    }
+
+    /** Starts a web server if there is none, and returns its instance. */
+    Instance serve(String host) {
+        if (hosts.add(host)) {
+            try {
+                HttpServer server = HttpServer.create(new InetSocketAddress(host, port), 0);
+                server.createContext(
+                        "/",
+                        call -> {
+                            call.getResponseHeaders().set("Instance", host);
+                            call.sendResponseHeaders(200, -1);
+                            call.close();
+                        });
+                server.start();
+                servers.add(server);
+            } catch (IOException e) {
+                abort("needs the address " + host + ": " + e.getMessage());
+            }
+        }
+        // The ids are equal, which must not make a client merge the instances.
+        return Instance.of("orders", "orders", host, port)
+                .withMetadata(Map.of("tag.0", "traefik.enable=true", "tag.1", "traefik.http.routers.orders.rule=PathPrefix(`/`)"));
+    }
+
+    /** Starts a node with these instances. */
+    GossipDiscovery start(Instance... instances) {
+        GossipDiscovery member = GossipDiscovery.start(config.seeds(node.self().address().toString()));
+        nodes.add(member);
+        member.replace(List.of(), List.of(instances));
+        await().atMost(LIMIT).until(() -> List.of(instances).stream().allMatch(this::isListed));
+        return member;
+    }
+
+    private boolean isListed(Instance instance) {
+        return node.catalog().all(instance.service()).stream().anyMatch(it -> it.instance().equals(instance));
+    }
+
+    /** Holds 200 instances, and returns their hosts. */
+    Set<String> holdMany() {
+        for (int i = 1; i <= 200; i++) {
+            node.held().hold(serve("127.0.1." + i).withId("i" + i), Holding.ELSEWHERE);
+        }
+        await().atMost(LIMIT).until(() -> node.route("orders").instances().size() == 200);
+        return Set.copyOf(hosts);
+    }
+
+    /** Kills, stops and restarts an instance beside {@link #FIRST}, which must be running. */
+    void assertFollowsChanges(Callable<Collection<String>> hostsOfClient) {
+        GossipDiscovery second = start(serve(SECOND));
+        assertSees(hostsOfClient, "after the start", FIRST, SECOND);
+        second.close();
+        assertSees(hostsOfClient, "after the kill", FIRST);
+        second = start(serve(SECOND));
+        assertSees(hostsOfClient, "after the restart", FIRST, SECOND);
+        second.drain(LIMIT).join();
+        assertSees(hostsOfClient, "while it drains", FIRST);
+        second.leave(LIMIT).join();
+        start(serve(SECOND));
+        assertSees(hostsOfClient, "after the stop and the restart", FIRST, SECOND);
+    }
+
+    static void assertSees(Callable<Collection<String>> hostsOfClient, String when, String... hosts) {
+        await(when).atMost(LIMIT).ignoreExceptions()
+                .untilAsserted(() -> assertThat(hostsOfClient.call()).containsExactlyInAnyOrder(hosts));
+    }
+
+    /** Calls a proxy, and returns the hosts that have answered and the statuses of failures. */
+    static Set<String> call(int proxyPort, int times) throws Exception {
+        Set<String> hosts = new HashSet<>();
+        for (int i = 0; i < times; i++) {
+            HttpResponse<String> answer = send(proxyPort, "GET", "/", "");
+            hosts.add(answer.headers().firstValue("Instance").orElse("status " + answer.statusCode()));
+        }
+        return hosts;
+    }
+
+    static HttpResponse<String> send(int port, String method, String path, String body) throws Exception {
+        return HTTP.send(
+                HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+                        .method(method, HttpRequest.BodyPublishers.ofString(body))
+                        .timeout(LIMIT)
+                        .build(),
+                HttpResponse.BodyHandlers.ofString());
+    }
+
+    /** Asserts that the bridge has understood all that the client has sent. */
+    void assertNothingRefused() {
+        assertThat(bridge.counters())
+                .containsEntry("http.invalid", 0L)
+                .containsEntry("http.errors", 0L)
+                .containsEntry("dns.invalid", 0L)
+                .containsEntry("dns.errors", 0L);
+    }
+
+    @Override
+    public void close() {
+        bridge.close();
+        nodes.forEach(GossipDiscovery::close);
+        servers.forEach(server -> server.stop(0));
+    }
+}
