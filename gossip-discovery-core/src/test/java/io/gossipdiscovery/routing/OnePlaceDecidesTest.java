@@ -50,6 +50,7 @@ class OnePlaceDecidesTest {
                         "AvoidedInstances", // finds the services that have figures
                         "CallOutcomes", // finds the entry of a failed call
                         "CallStatus",
+                        "Cluster", // finds what clients have registered at other bridges
                         "ClusterDescriber",
                         "Drain", // looks for a replacement that is starting
                         "EndedInstances", // records whether an instance was ever UP

@@ -76,7 +76,7 @@ final class Copier {
                 // Waits, so that copies do not pile up while the event loop is busy.
                 context.loop().submit(() -> apply(server, copy)).awaitUninterruptibly();
                 return;
-            } catch (IOException e) {
+            } catch (IOException | IllegalArgumentException e) {
                 failures.add(server + " (" + e.getMessage() + ")");
             }
         }
@@ -92,6 +92,9 @@ final class Copier {
             } catch (Refusal | IllegalArgumentException e) {
                 copy.problems().add("some instances do not fit into the bridge");
             }
+        }
+        if (!copied.isEmpty()) { // a server that has just started lists nothing
+            before.keySet().stream().filter(it -> !copied.containsKey(it)).forEach(registry::endCopy);
         }
         before = copied;
         if (!hasCopied || isFailing) {

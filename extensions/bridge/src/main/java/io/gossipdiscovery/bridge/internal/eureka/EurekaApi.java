@@ -6,6 +6,7 @@ import io.gossipdiscovery.bridge.internal.http.Refusal;
 import io.gossipdiscovery.bridge.internal.http.Request;
 import io.gossipdiscovery.bridge.internal.http.Response;
 import io.gossipdiscovery.bridge.internal.readiness.Startup;
+import io.gossipdiscovery.bridge.internal.registry.Cluster;
 import io.gossipdiscovery.bridge.internal.registry.Field;
 import io.gossipdiscovery.bridge.internal.registry.Lease;
 import io.gossipdiscovery.bridge.internal.registry.Names;
@@ -201,8 +202,7 @@ public final class EurekaApi implements Handler {
     }
 
     private Response notRegistered(Instance.Key key) {
-        if (node.catalog().all(key.service()).stream()
-                .anyMatch(it -> it.instance().key().equals(key) && !Registration.isMarked(it))) {
+        if (Cluster.hasOtherInstance(node.catalog(), key)) {
             throw new Refusal(
                     403, "This instance belongs to a member of the cluster. Change it there.");
         }

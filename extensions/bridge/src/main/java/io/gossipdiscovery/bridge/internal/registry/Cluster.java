@@ -3,6 +3,7 @@ package io.gossipdiscovery.bridge.internal.registry;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.diagnostics.EndedInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
@@ -28,6 +29,16 @@ public final class Cluster {
                 .flatMap(service -> catalog.all(service).stream())
                 .filter(Registration::isMarked)
                 .toList();
+    }
+
+    List<CatalogEntry> clients(String service) {
+        return node.catalog().all(service).stream().filter(Registration::isMarked).toList();
+    }
+
+    /** Returns whether the catalog has an instance that no client has registered. */
+    public static boolean hasOtherInstance(Catalog catalog, Instance.Key key) {
+        return catalog.all(key.service()).stream()
+                .anyMatch(it -> it.instance().id().equals(key.id()) && !Registration.isMarked(it));
     }
 
     /** Returns whether another node that held instances has ended since the last call. */
@@ -74,6 +85,8 @@ public final class Cluster {
     boolean wasMember(Lease lease) {
         return lease.hasGossipId()
                 && node.diagnostics().endedInstances().stream()
-                        .anyMatch(ended -> lease.hasGossipIdOf(ended.instance()));
+                        .map(EndedInstance::instance)
+                        .filter(ended -> !ended.metadata().containsKey(Registration.MARK))
+                        .anyMatch(lease::hasGossipIdOf);
     }
 }

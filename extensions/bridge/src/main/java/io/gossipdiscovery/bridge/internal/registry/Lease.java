@@ -21,6 +21,9 @@ public final class Lease {
     /** Whether the node holds the instance. */
     boolean isListed;
 
+    /** Whether only an old server has spoken for the client. */
+    boolean isOnlyCopied;
+
     boolean isEnded;
 
     private Instance packed;

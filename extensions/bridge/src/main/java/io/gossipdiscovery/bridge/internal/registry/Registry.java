@@ -67,6 +67,7 @@ public final class Registry {
         Registration earlier = find(next.key());
         Lease lease = put(next.after(earlier == null ? next : earlier));
         heard(lease);
+        lease.isOnlyCopied = false;
         replaceOthersAtAddress(lease);
         return lease;
     }
@@ -88,6 +89,7 @@ public final class Registry {
         }
         Lease lease = leases.containsKey(key) ? leases.get(key) : put(known);
         heard(lease);
+        lease.isOnlyCopied = false;
         return lease;
     }
 
@@ -127,6 +129,8 @@ public final class Registry {
         Registration known = find(listed.key());
         long ahead = known == null ? 1 : listed.number(Field.DIRTY) - known.number(Field.DIRTY);
         boolean isNews = before == null ? ahead > 0 : ahead >= 0 && !listed.pack().equals(before);
+        Lease old = leases.get(listed.key());
+        boolean isOnlyCopied = old == null || old.isOnlyCopied;
         Lease lease;
         if (isNews) {
             lease = put(listed);
@@ -137,6 +141,14 @@ public final class Registry {
         }
         if (lease != null) {
             lease.extend(clock.seconds());
+            lease.isOnlyCopied = isOnlyCopied;
+        }
+    }
+
+    /** Drops a client that an old server no longer lists, unless it has come to this bridge. */
+    public void endCopy(Instance.Key key) {
+        if (leases.containsKey(key) && leases.get(key).isOnlyCopied) {
+            release(key);
         }
     }
 
@@ -188,8 +200,7 @@ public final class Registry {
             }
             if (lease.isExpired(clock.seconds())) {
                 counters.add(Count.EUREKA_EXPIRED);
-                node.held().release(lease.instance().key());
-                forget(lease.instance().key());
+                release(lease.instance().key());
             } else if (lease.port.hasWorked()) {
                 isFailing.merge(lease.ip, lease.port.isFailing(), Boolean::logicalAnd);
             }
@@ -209,8 +220,7 @@ public final class Registry {
         }
         Instance it = lease.instance();
         if (lease.isListed && isChangedByOthers(lease)) { // the probe was about the old process
-            node.held().release(it.key());
-            forget(it.key());
+            release(it.key());
             return;
         }
         if (lease.isListed) {
@@ -314,9 +324,7 @@ public final class Registry {
         Instance next = lease.instance();
         List<Instance> others = new ArrayList<>();
         leases.values().forEach(it -> others.add(it.instance()));
-        node.catalog().all(next.service()).stream()
-                .filter(Registration::isMarked)
-                .forEach(entry -> others.add(entry.instance()));
+        cluster.clients(next.service()).forEach(entry -> others.add(entry.instance()));
         for (Instance other : others) {
             if (next.port() != 0
                     && other.service().equals(next.service())
@@ -347,6 +355,11 @@ public final class Registry {
     private boolean isChangedByOthers(Lease lease) {
         Instance theirs = cluster.heldByOthers(lease.instance().key());
         return theirs != null && !theirs.equals(lease.instance());
+    }
+
+    private void release(Instance.Key key) {
+        node.held().release(key);
+        forget(key);
     }
 
     private void forget(Instance.Key key) {
