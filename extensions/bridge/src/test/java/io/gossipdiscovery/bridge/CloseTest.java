@@ -1,0 +1,30 @@
+package io.gossipdiscovery.bridge;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.config.GossipConfig;
+
+import org.junit.jupiter.api.Test;
+
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+
+class CloseTest {
+    /** Repeats, because the bridge's thread must still be busy with its start. */
+    @Test
+    void aBusyBridgeClosesItsPort() {
+        try (GossipDiscovery node = GossipDiscovery.start(GossipConfig.local())) {
+            for (int i = 0; i < 50; i++) {
+                Bridge bridge = Bridge.start(node, BridgeConfig.create().withPort(Api.PROMETHEUS, "0"));
+                InetSocketAddress address = bridge.addresses().get(Api.PROMETHEUS);
+
+                bridge.close();
+
+                assertThatThrownBy(() -> new Socket(address.getAddress(), address.getPort()).close())
+                        .isInstanceOf(ConnectException.class);
+            }
+        }
+    }
+}
