@@ -23,14 +23,16 @@ import java.util.stream.Stream;
 class ArchitectureTest {
     private static final String SPRING = "io.gossipdiscovery.spring.bridge";
     private static final JavaClasses CLASSES =
-            new ClassFileImporter().importUrl(Bridge.class.getProtectionDomain().getCodeSource().getLocation());
+            new ClassFileImporter()
+                    .importUrl(Bridge.class.getProtectionDomain().getCodeSource().getLocation());
 
     @Test
     void theBridgeUsesOnlyTheApiOfTheCoreAndTheStarter() {
         noClasses()
                 .should()
                 .dependOnClassesThat()
-                .resideInAnyPackage("io.gossipdiscovery.internal..", "io.gossipdiscovery.spring.internal..")
+                .resideInAnyPackage(
+                        "io.gossipdiscovery.internal..", "io.gossipdiscovery.spring.internal..")
                 .check(CLASSES);
     }
 
@@ -41,13 +43,17 @@ class ArchitectureTest {
                 .resideOutsideOfPackage(SPRING)
                 .should()
                 .dependOnClassesThat()
-                .resideInAnyPackage("org.springframework..", "io.micrometer..", "io.gossipdiscovery.spring..")
+                .resideInAnyPackage(
+                        "org.springframework..", "io.micrometer..", "io.gossipdiscovery.spring..")
                 .check(CLASSES);
     }
 
     @Test
     void theInternalPackagesFormNoCycle() {
-        slices().matching("io.gossipdiscovery.bridge.internal.(*)..").should().beFreeOfCycles().check(CLASSES);
+        slices().matching("io.gossipdiscovery.bridge.internal.(*)..")
+                .should()
+                .beFreeOfCycles()
+                .check(CLASSES);
     }
 
     @Test
@@ -57,11 +63,16 @@ class ArchitectureTest {
                                 .filter(type -> !type.getName().contains(".internal."))
                                 .filter(type -> type.getModifiers().contains(JavaModifier.PUBLIC))
                                 .flatMap(type -> type.getMembers().stream())
-                                .filter(member -> member.getModifiers().contains(JavaModifier.PUBLIC))
+                                .filter(
+                                        member ->
+                                                member.getModifiers().contains(JavaModifier.PUBLIC))
                                 .flatMap(member -> member.getAllInvolvedRawTypes().stream())
                                 .map(JavaClass::getName))
                 .contains(BridgeConfig.class.getName())
-                .allMatch(name -> !name.contains(".") || name.matches("(\\[L)?(java|io\\.gossipdiscovery)\\..*"))
+                .allMatch(
+                        name ->
+                                !name.contains(".")
+                                        || name.matches("(\\[L)?(java|io\\.gossipdiscovery)\\..*"))
                 .noneMatch(name -> name.contains(".internal."));
     }
 

@@ -17,12 +17,14 @@ class CloseTest {
     void aBusyBridgeClosesItsPort() {
         try (GossipDiscovery node = GossipDiscovery.start(GossipConfig.local())) {
             for (int i = 0; i < 50; i++) {
-                Bridge bridge = Bridge.start(node, BridgeConfig.create().withPort(Api.PROMETHEUS, "0"));
+                Bridge bridge =
+                        Bridge.start(node, BridgeConfig.create().withPort(Api.PROMETHEUS, "0"));
                 InetSocketAddress address = bridge.addresses().get(Api.PROMETHEUS);
 
                 bridge.close();
 
-                assertThatThrownBy(() -> new Socket(address.getAddress(), address.getPort()).close())
+                assertThatThrownBy(
+                                () -> new Socket(address.getAddress(), address.getPort()).close())
                         .isInstanceOf(ConnectException.class);
             }
         }

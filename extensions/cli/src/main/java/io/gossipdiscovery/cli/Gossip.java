@@ -148,8 +148,7 @@ public final class Gossip implements Callable<Integer>, SharedOptions {
                         return super.parseArgs(withoutFilesAfterOptions(arguments));
                     }
                 };
-        return program
-                .registerConverter(Address.class, it -> Address.parse(Ports.withPort(it)))
+        return program.registerConverter(Address.class, it -> Address.parse(Ports.withPort(it)))
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setParameterExceptionHandler(
                         (e, arguments) -> {
@@ -231,7 +230,8 @@ public final class Gossip implements Callable<Integer>, SharedOptions {
         return preset.cluster(cluster)
                 .security(
                         preset.security()
-                                .withKeys(keys.isBlank() ? List.of() : List.of(keys.split("[,\\n]")))
+                                .withKeys(
+                                        keys.isBlank() ? List.of() : List.of(keys.split("[,\\n]")))
                                 .withKeyFile(keyFile));
     }
 

@@ -45,10 +45,16 @@ class AgentMemoryBenchmark {
     @ValueSource(strings = {"", SMALL})
     void measure(String options, @TempDir Path folder) throws Exception {
         Path log = folder.resolve("log");
-        String arguments = options + " -jar target/gossip.jar agent --eureka 0 --bind-port 0 --seed 127.0.0.1:1";
+        String arguments =
+                options
+                        + " -jar target/gossip.jar agent --eureka 0 --bind-port 0 --seed 127.0.0.1:1";
         List<String> command = new ArrayList<>(List.of(arguments.strip().split(" ")));
         command.add(0, Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        Process agent = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+        Process agent =
+                new ProcessBuilder(command)
+                        .redirectErrorStream(true)
+                        .redirectOutput(log.toFile())
+                        .start();
         List<Client> clients = new ArrayList<>();
         try (Selector ports = Selector.open()) {
             TimeUnit.SECONDS.sleep(10);
@@ -82,7 +88,8 @@ class AgentMemoryBenchmark {
             if (turn < CLIENTS) {
                 clients.add(new Client(index, port, ports));
             } else if (turn % 200 == 0) {
-                assertThat(clients.get(index).send("DELETE", clients.get(index).path, "")).isEqualTo(200);
+                assertThat(clients.get(index).send("DELETE", clients.get(index).path, ""))
+                        .isEqualTo(200);
                 clients.set(index, new Client(index, port, ports)).close();
             }
             Client client = clients.get(index);
@@ -105,7 +112,10 @@ class AgentMemoryBenchmark {
     }
 
     private static long megabytes(Process process, String field) throws IOException {
-        return number(field + ":\\s+(\\d+)", Files.readString(Path.of("/proc/" + process.pid() + "/status"))) / 1024;
+        return number(
+                        field + ":\\s+(\\d+)",
+                        Files.readString(Path.of("/proc/" + process.pid() + "/status")))
+                / 1024;
     }
 
     private static long number(String pattern, String text) {
@@ -160,7 +170,8 @@ class AgentMemoryBenchmark {
                 head.append(Character.toString(in.read())); // throws if the agent has closed
             }
             int status = (int) number("HTTP/1.1 (\\d+)", head.toString());
-            in.skipNBytes(status == 204 ? 0 : number("(?i)content-length: (\\d+)", head.toString()));
+            in.skipNBytes(
+                    status == 204 ? 0 : number("(?i)content-length: (\\d+)", head.toString()));
             return status;
         }
 

@@ -65,7 +65,10 @@ class JarIT {
                             .map(ZipEntry::getName)
                             .filter(name -> name.endsWith(".class"))
                             .map(name -> name.substring(0, name.lastIndexOf('/')).replace('/', '.'))
-                            .filter(name -> !name.startsWith("io.gossipdiscovery") || name.contains(".shaded."))
+                            .filter(
+                                    name ->
+                                            !name.startsWith("io.gossipdiscovery")
+                                                    || name.contains(".shaded."))
                             .map(
                                     name ->
                                             listed.stream()
@@ -93,13 +96,18 @@ class JarIT {
     /** Spring Boot and Java act on classes and files of Gson and dnsjava, if they find them. */
     @Test
     void theJarOfTheBridgeShowsNoLibraryToAnApplication() throws IOException, URISyntaxException {
-        Path bridge = Path.of(Bridge.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+        Path bridge =
+                Path.of(Bridge.class.getProtectionDomain().getCodeSource().getLocation().toURI());
 
         try (ZipFile jar = new ZipFile(bridge.toFile())) {
             assertThat(jar.stream().filter(it -> !it.isDirectory()).map(ZipEntry::getName))
-                    .allMatch(name -> name.matches("io/gossipdiscovery/.*|META-INF/(?!services|versions).*"));
+                    .allMatch(
+                            name ->
+                                    name.matches(
+                                            "io/gossipdiscovery/.*|META-INF/(?!services|versions).*"));
         }
-        assertThat(read(JAR, THIRD_PARTY).lines()).containsAll(read(bridge, THIRD_PARTY).lines().toList());
+        assertThat(read(JAR, THIRD_PARTY).lines())
+                .containsAll(read(bridge, THIRD_PARTY).lines().toList());
     }
 
     @Test

@@ -72,8 +72,10 @@ class NodeCommandsIT {
         command.addAll(List.of("-XX:TieredStopAtLevel=1", "-jar", "target/gossip.jar"));
         command.addAll(List.of(cluster.withSeed((options + " --bind-port 0").split(" "))));
         command.addAll(List.of(program));
-        ProcessBuilder builder = new ProcessBuilder(command).redirectError(folder.resolve("log").toFile());
-        builder.environment().putAll(Map.of(Gossip.KEY_VARIABLE, KEY, "COPY", KEY, "OTHER", "kept"));
+        ProcessBuilder builder =
+                new ProcessBuilder(command).redirectError(folder.resolve("log").toFile());
+        builder.environment()
+                .putAll(Map.of(Gossip.KEY_VARIABLE, KEY, "COPY", KEY, "OTHER", "kept"));
         gossip = builder.start();
         output = gossip.inputReader();
     }
@@ -89,7 +91,10 @@ class NodeCommandsIT {
     }
 
     private Instance awaitStatus(InstanceStatus status) {
-        await(() -> caller.catalog().all("orders").stream().anyMatch(it -> it.instance().status() == status));
+        await(
+                () ->
+                        caller.catalog().all("orders").stream()
+                                .anyMatch(it -> it.instance().status() == status));
         return caller.catalog().all("orders").get(0).instance();
     }
 
@@ -116,9 +121,11 @@ class NodeCommandsIT {
     @Test
     void theProgramGetsItsArgumentsAndItsInputButNotTheKey() throws Exception {
         String file = "@" + Files.writeString(folder.resolve("file"), "expanded");
-        List<String> arguments = List.of(file, "@@x", "@", "--help", "--", "", "\"a b\"", "${env:HOME}");
+        List<String> arguments =
+                List.of(file, "@@x", "@", "--help", "--", "", "\"a b\"", "${env:HOME}");
         List<String> program =
-                new ArrayList<>(List.of("--", "sh", "-c", "printf '%s\\n' \"$@\"; cat; env; exit 7", "sh"));
+                new ArrayList<>(
+                        List.of("--", "sh", "-c", "printf '%s\\n' \"$@\"; cat; env; exit 7", "sh"));
         program.addAll(arguments);
         start("run --service orders --port " + port, program.toArray(String[]::new));
         gossip.outputWriter().append("input\n").close();

@@ -38,7 +38,9 @@ class NodeUsageTest {
                 "run --service a --port 1 --health healthz ALONE -- python|such as /healthz"
             })
     void theErrorNamesTheOption(String arguments, String expected) {
-        assertThat(error("", arguments.replace(" ALONE", ALONE))).contains(expected).doesNotContain("cret");
+        assertThat(error("", arguments.replace(" ALONE", ALONE)))
+                .contains(expected)
+                .doesNotContain("cret");
     }
 
     @Test
@@ -59,7 +61,8 @@ class NodeUsageTest {
 
     private static String error(String key, String arguments) {
         StringWriter err = new StringWriter();
-        int code = TestCluster.commandLine(key, new StringWriter(), err).execute(arguments.split(" "));
+        int code =
+                TestCluster.commandLine(key, new StringWriter(), err).execute(arguments.split(" "));
         assertThat(code).as("%s", err).isEqualTo(2);
         return err.toString();
     }

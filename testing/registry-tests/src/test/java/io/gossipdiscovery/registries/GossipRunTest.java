@@ -34,7 +34,9 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Restarts Python servers under {@code gossip run}, one after the other, while Spring calls them. */
+/**
+ * Restarts Python servers under {@code gossip run}, one after the other, while Spring calls them.
+ */
 class GossipRunTest {
     private static final Path JAR = Path.of("../../extensions/cli/target/gossip.jar");
     private static final Duration LIMIT = Duration.ofSeconds(90);
@@ -99,8 +101,12 @@ class GossipRunTest {
             String seed = node.discovery().self().address().toString();
             int[] ports = {freePort(), freePort()};
             Process[] old = {run(seed, ports[0], "old-0"), run(seed, ports[1], "old-1")};
-            await().atMost(LIMIT).until(() -> node.discovery().route("orders").instances().size() == 2);
-            RestClient orders = caller.getBean("balanced", RestClient.Builder.class).baseUrl("http://orders/").build();
+            await().atMost(LIMIT)
+                    .until(() -> node.discovery().route("orders").instances().size() == 2);
+            RestClient orders =
+                    caller.getBean("balanced", RestClient.Builder.class)
+                            .baseUrl("http://orders/")
+                            .build();
             callOften(orders, false);
             callOften(orders, true);
             awaitCalls("old-0");
@@ -139,10 +145,22 @@ class GossipRunTest {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("-XX:TieredStopAtLevel=1", "-jar", JAR.toString(), "run"));
-        command.addAll(List.of("--seed", seed, "--bind-port", "0", "--service", "orders", "--port", "" + port));
+        command.addAll(
+                List.of(
+                        "--seed",
+                        seed,
+                        "--bind-port",
+                        "0",
+                        "--service",
+                        "orders",
+                        "--port",
+                        "" + port));
         command.addAll(List.of("--", "python3", "-c", SERVER, "" + port, name));
         Process process =
-                new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(folder.resolve(name).toFile()).start();
+                new ProcessBuilder(command)
+                        .redirectErrorStream(true)
+                        .redirectOutput(folder.resolve(name).toFile())
+                        .start();
         processes.add(process);
         return process;
     }
@@ -162,7 +180,8 @@ class GossipRunTest {
     }
 
     private void awaitCalls(String name) {
-        await().atMost(LIMIT).until(() -> answers.getOrDefault(name, 0) >= 20 || !failures.isEmpty());
+        await().atMost(LIMIT)
+                .until(() -> answers.getOrDefault(name, 0) >= 20 || !failures.isEmpty());
     }
 
     private static int freePort() throws IOException {

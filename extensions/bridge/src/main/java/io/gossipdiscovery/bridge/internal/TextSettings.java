@@ -18,7 +18,15 @@ public final class TextSettings {
     public static final List<String> NAMES =
             Stream.concat(
                             Stream.of(Api.values()).map(Api::toString),
-                            Stream.of("open", "token-file", "tls-certificate", "tls-key", "copy-from", "no-probe", "datacenter", "domain"))
+                            Stream.of(
+                                    "open",
+                                    "token-file",
+                                    "tls-certificate",
+                                    "tls-key",
+                                    "copy-from",
+                                    "no-probe",
+                                    "datacenter",
+                                    "domain"))
                     .toList();
 
     private final UnaryOperator<String> values;
@@ -61,7 +69,8 @@ public final class TextSettings {
         Optional<Path> certificate = text("tls-certificate").map(Path::of);
         Optional<Path> key = text("tls-key").map(Path::of);
         if (certificate.isPresent() != key.isPresent()) {
-            throw new BridgeSettingException("Set both {tls-certificate} and {tls-key}, or neither.");
+            throw new BridgeSettingException(
+                    "Set both {tls-certificate} and {tls-key}, or neither.");
         }
         return key.isPresent() ? config.withTls(certificate.orElseThrow(), key.get()) : config;
     }
@@ -73,7 +82,8 @@ public final class TextSettings {
             }
         }
         throw new BridgeSettingException(
-                "{open} names '%s'. Write one or more of %s.".formatted(name, List.of(Api.values())));
+                "{open} names '%s'. Write one or more of %s."
+                        .formatted(name, List.of(Api.values())));
     }
 
     private static URI url(String text) {
@@ -91,6 +101,8 @@ public final class TextSettings {
     }
 
     private Stream<String> list(String name) {
-        return Stream.of(values.apply(name).split(",")).map(String::strip).filter(it -> !it.isEmpty());
+        return Stream.of(values.apply(name).split(","))
+                .map(String::strip)
+                .filter(it -> !it.isEmpty());
     }
 }

@@ -17,11 +17,17 @@ final class BridgeMeters implements MeterBinder {
 
     @Override
     public void bindTo(MeterRegistry registry) {
-        Gauge.builder("gossip.bridge.ready", bridge, it -> it.running().filter(Bridge::isReady).isPresent() ? 1 : 0)
+        Gauge.builder(
+                        "gossip.bridge.ready",
+                        bridge,
+                        it -> it.running().filter(Bridge::isReady).isPresent() ? 1 : 0)
                 .description("1 if the bridge knows the services and answers its clients")
                 .register(registry);
         for (String name : new Counters().snapshot().keySet()) {
-            FunctionCounter.builder("gossip.bridge." + name.replace('_', '.'), bridge, it -> count(it, name))
+            FunctionCounter.builder(
+                            "gossip.bridge." + name.replace('_', '.'),
+                            bridge,
+                            it -> count(it, name))
                     .register(registry);
         }
     }

@@ -20,7 +20,8 @@ import java.util.stream.StreamSupport;
 final class BridgeProperties {
     static final String PREFIX = "gossip.discovery.bridge.";
 
-    private static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of("gossip.discovery.bridge");
+    private static final ConfigurationPropertyName ROOT =
+            ConfigurationPropertyName.of("gossip.discovery.bridge");
     private static final List<String> LISTS = List.of("open", "copy-from", "no-probe");
 
     private final Environment environment;
@@ -34,7 +35,10 @@ final class BridgeProperties {
         return new TextSettings(
                 name ->
                         LISTS.contains(name)
-                                ? String.join(",", binder.bind(PREFIX + name, Bindable.listOf(String.class)).orElseGet(List::of))
+                                ? String.join(
+                                        ",",
+                                        binder.bind(PREFIX + name, Bindable.listOf(String.class))
+                                                .orElseGet(List::of))
                                 : binder.bind(PREFIX + name, String.class).orElseGet(() -> ""));
     }
 
@@ -43,7 +47,8 @@ final class BridgeProperties {
      * Kubernetes sets some for each of its services.
      */
     Optional<ConfigurationPropertyName> unknown() {
-        return StreamSupport.stream(ConfigurationPropertySources.get(environment).spliterator(), false)
+        return StreamSupport.stream(
+                        ConfigurationPropertySources.get(environment).spliterator(), false)
                 .filter(new UnboundElementsSourceFilter()::apply)
                 .flatMap(source -> names(source).stream())
                 .filter(name -> TextSettings.NAMES.stream().noneMatch(known -> is(name, known)))
@@ -58,7 +63,8 @@ final class BridgeProperties {
 
     private static boolean is(ConfigurationPropertyName name, String known) {
         ConfigurationPropertyName full = ROOT.append(known);
-        return full.equals(name) || LISTS.contains(known) && full.isParentOf(name) && name.isLastElementIndexed();
+        return full.equals(name)
+                || LISTS.contains(known) && full.isParentOf(name) && name.isLastElementIndexed();
     }
 
     /** Throws if a setting does not exist. A typo must not leave a port without TLS or tokens. */

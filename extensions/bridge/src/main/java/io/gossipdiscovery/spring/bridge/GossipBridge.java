@@ -67,7 +67,9 @@ public final class GossipBridge implements SmartLifecycle, AutoCloseable {
         return bridge != null;
     }
 
-    /** Returns false, so the bridge keeps running while Spring pauses the context, as the node does. */
+    /**
+     * Returns false, so the bridge keeps running while Spring pauses the context, as the node does.
+     */
     // No @Override, because Spring Framework 6 has no pause.
     public boolean isPauseable() {
         return false;

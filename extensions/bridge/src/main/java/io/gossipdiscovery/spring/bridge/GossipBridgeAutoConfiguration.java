@@ -13,7 +13,8 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 
 /** Runs a bridge if one of its ports is set. A child context uses the bridge of its parent. */
-@AutoConfiguration(afterName = "io.gossipdiscovery.spring.autoconfigure.GossipDiscoveryAutoConfiguration")
+@AutoConfiguration(
+        afterName = "io.gossipdiscovery.spring.autoconfigure.GossipDiscoveryAutoConfiguration")
 @ConditionalOnClass(GossipNode.class)
 @ConditionalOnGossipDiscoveryEnabled
 @Conditional(OnBridgeCondition.class)

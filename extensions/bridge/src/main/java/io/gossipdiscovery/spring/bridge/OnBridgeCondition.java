@@ -8,7 +8,8 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 /** Matches if a port of the bridge is set. Also if a setting has a typo, so that it is reported. */
 final class OnBridgeCondition extends SpringBootCondition {
     @Override
-    public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
+    public ConditionOutcome getMatchOutcome(
+            ConditionContext context, AnnotatedTypeMetadata metadata) {
         BridgeProperties properties = new BridgeProperties(context.getEnvironment());
         return properties.settings().hasPort() || properties.unknown().isPresent()
                 ? ConditionOutcome.match("gossip.discovery.bridge is set")

@@ -55,7 +55,8 @@ class GossipBridgeTest {
             new ApplicationContextRunner()
                     .withConfiguration(
                             AutoConfigurations.of(
-                                    GossipDiscoveryAutoConfiguration.class, GossipBridgeAutoConfiguration.class));
+                                    GossipDiscoveryAutoConfiguration.class,
+                                    GossipBridgeAutoConfiguration.class));
 
     @EnableAutoConfiguration
     static class Gateway {}
@@ -147,7 +148,9 @@ class GossipBridgeTest {
                 "eurekka=0|gossip.discovery.bridge.eurekka is no setting"
             })
     void aWrongSettingIsNamed(String setting, String message, CapturedOutput output) {
-        assertThatThrownBy(() -> start(BRIDGE + setting).close()).rootCause().hasMessageContaining(message);
+        assertThatThrownBy(() -> start(BRIDGE + setting).close())
+                .rootCause()
+                .hasMessageContaining(message);
 
         assertThat(output).containsSubsequence("APPLICATION FAILED TO START", message);
     }
@@ -157,7 +160,10 @@ class GossipBridgeTest {
     void withoutANodeOrAPortThereIsNoBean(String off) {
         runner.withPropertyValues(BRIDGE + "prometheus=0", BRIDGE + "domain=shop")
                 .withPropertyValues(off)
-                .run(context -> assertThat(context).doesNotHaveBean(GossipBridgeAutoConfiguration.class));
+                .run(
+                        context ->
+                                assertThat(context)
+                                        .doesNotHaveBean(GossipBridgeAutoConfiguration.class));
     }
 
     @Test
@@ -171,7 +177,8 @@ class GossipBridgeTest {
                 .withClassLoader(new FilteredClassLoader("io.micrometer.core"))
                 .run(
                         context -> {
-                            assertThat(bridge(context).addresses()).containsOnlyKeys(Api.PROMETHEUS);
+                            assertThat(bridge(context).addresses())
+                                    .containsOnlyKeys(Api.PROMETHEUS);
                             assertThat(context).doesNotHaveBean(BridgeMeters.class);
                         });
     }
@@ -187,9 +194,15 @@ class GossipBridgeTest {
 
     @Test
     void theMetadataDescribesExactlyTheSettings() throws IOException {
-        String json = Files.readString(Path.of("src/main/resources/META-INF/spring-configuration-metadata.json"));
+        String json =
+                Files.readString(
+                        Path.of("src/main/resources/META-INF/spring-configuration-metadata.json"));
 
-        assertThat(Pattern.compile("\"name\": \"" + BRIDGE + "(.+)\"").matcher(json).results().map(it -> it.group(1)))
+        assertThat(
+                        Pattern.compile("\"name\": \"" + BRIDGE + "(.+)\"")
+                                .matcher(json)
+                                .results()
+                                .map(it -> it.group(1)))
                 .containsExactlyInAnyOrderElementsOf(TextSettings.NAMES);
     }
 }

@@ -102,12 +102,20 @@ public final class Log implements SLF4JServiceProvider {
         @Override
         public void log(LoggingEvent event) {
             handleNormalizedLoggingCall(
-                    event.getLevel(), null, event.getMessage(), event.getArgumentArray(), event.getThrowable());
+                    event.getLevel(),
+                    null,
+                    event.getMessage(),
+                    event.getArgumentArray(),
+                    event.getThrowable());
         }
 
         @Override
         protected void handleNormalizedLoggingCall(
-                Level level, @Nullable Marker marker, String pattern, Object[] arguments, @Nullable Throwable error) {
+                Level level,
+                @Nullable Marker marker,
+                String pattern,
+                Object[] arguments,
+                @Nullable Throwable error) {
             String text = String.valueOf(MessageFormatter.basicArrayFormat(pattern, arguments));
             Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
             System.err.println(now + " " + level + " gossip: " + Printable.escape(text));

@@ -20,7 +20,9 @@ public final class Ports {
 
     /** Returns the default ports at an IP address. */
     public static List<String> at(Address host) {
-        return IntStream.rangeClosed(FIRST, LAST).mapToObj(port -> host.withPort(port).toString()).toList();
+        return IntStream.rangeClosed(FIRST, LAST)
+                .mapToObj(port -> host.withPort(port).toString())
+                .toList();
     }
 
     /** Turns a seed in a form of the starter, or a host alone, into a form of the core. */

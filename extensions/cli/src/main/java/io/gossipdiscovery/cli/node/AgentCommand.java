@@ -54,39 +54,61 @@ public final class AgentCommand implements Callable<Integer> {
 
     // The method setting reads the next options by their names.
 
-    @Option(names = "--eureka", paramLabel = PORT, description = "Serve Eureka's API, usually at 8761")
+    @Option(
+            names = "--eureka",
+            paramLabel = PORT,
+            description = "Serve Eureka's API, usually at 8761")
     private String eureka = "";
 
-    @Option(names = "--consul", paramLabel = PORT, description = "Serve Consul's API for reading, usually at 8500")
+    @Option(
+            names = "--consul",
+            paramLabel = PORT,
+            description = "Serve Consul's API for reading, usually at 8500")
     private String consul = "";
 
     @Option(names = "--dns", paramLabel = PORT, description = "Serve DNS, usually at 8600")
     private String dns = "";
 
-    @Option(names = "--prometheus", paramLabel = PORT, description = "Serve only targets for Prometheus")
+    @Option(
+            names = "--prometheus",
+            paramLabel = PORT,
+            description = "Serve only targets for Prometheus")
     private String prometheus = "";
 
-    @Option(names = "--token-file", paramLabel = "FILE", description = "Ask HTTP clients for a token of this file")
+    @Option(
+            names = "--token-file",
+            paramLabel = "FILE",
+            description = "Ask HTTP clients for a token of this file")
     private String tokenFile = "";
 
     @Option(
             names = "--open",
             paramLabel = "API",
             split = ",",
-            description = "Let everybody use this port without a token: eureka, consul, dns or prometheus")
+            description =
+                    "Let everybody use this port without a token: eureka, consul, dns or prometheus")
     private List<String> open = List.of();
 
-    @Option(names = "--tls-certificate", paramLabel = "FILE", description = "Serve HTTPS with these certificates (PEM)")
+    @Option(
+            names = "--tls-certificate",
+            paramLabel = "FILE",
+            description = "Serve HTTPS with these certificates (PEM)")
     private String tlsCertificate = "";
 
-    @Option(names = "--tls-key", paramLabel = "FILE", description = "Their private key (PEM, PKCS #8)")
+    @Option(
+            names = "--tls-key",
+            paramLabel = "FILE",
+            description = "Their private key (PEM, PKCS #8)")
     private String tlsKey = "";
 
     @Option(
             names = "--copy-from",
             paramLabel = "URL",
             split = ",",
-            description = "Read this Eureka server once. If the URL has a password, set " + COPY_FROM_VARIABLE + " instead")
+            description =
+                    "Read this Eureka server once. If the URL has a password, set "
+                            + COPY_FROM_VARIABLE
+                            + " instead")
     private List<String> copyFrom = List.of();
 
     @Option(
@@ -96,10 +118,16 @@ public final class AgentCommand implements Callable<Integer> {
             description = "Do not connect to this service to see whether it runs. * is any text")
     private List<String> noProbe = List.of();
 
-    @Option(names = "--datacenter", paramLabel = "NAME", description = "Name in Consul's API and DNS. Default: dc1")
+    @Option(
+            names = "--datacenter",
+            paramLabel = "NAME",
+            description = "Name in Consul's API and DNS. Default: dc1")
     private String datacenter = "";
 
-    @Option(names = "--domain", paramLabel = "NAME", description = "End of the names in DNS. Default: consul")
+    @Option(
+            names = "--domain",
+            paramLabel = "NAME",
+            description = "End of the names in DNS. Default: consul")
     private String domain = "";
 
     @Mixin private NodeOptions nodeOptions = new NodeOptions();
@@ -128,7 +156,9 @@ public final class AgentCommand implements Callable<Integer> {
         for (String name : TextSettings.NAMES) {
             if (!settings.hasPort() && !name.equals("no-probe") && !setting(name).isBlank()) {
                 throw new BridgeSettingException(
-                        "{" + name + "} has no effect without a port. Add {eureka}, {consul}, {dns} or {prometheus}.");
+                        "{"
+                                + name
+                                + "} has no effect without a port. Add {eureka}, {consul}, {dns} or {prometheus}.");
             }
         }
         return settings.toConfig();
@@ -155,7 +185,8 @@ public final class AgentCommand implements Callable<Integer> {
             ServicePatterns trusted = new ServicePatterns(config.noProbe());
             for (FixedService service : fixed) {
                 boolean isProbed = !trusted.matches(service.instance().service());
-                probes.scheduleWithFixedDelay(() -> check(service, isProbed), 0, 1, TimeUnit.SECONDS);
+                probes.scheduleWithFixedDelay(
+                        () -> check(service, isProbed), 0, 1, TimeUnit.SECONDS);
             }
             SmallHeap.keep();
             stopped.await();
@@ -174,7 +205,10 @@ public final class AgentCommand implements Callable<Integer> {
             }
         } catch (IllegalArgumentException e) { // the bridge's clients have filled the node
             LoggerFactory.getLogger(AgentCommand.class)
-                    .warn("This agent cannot list {}, and tries again: {}", service.instance().id(), e.getMessage());
+                    .warn(
+                            "This agent cannot list {}, and tries again: {}",
+                            service.instance().id(),
+                            e.getMessage());
         }
     }
 }

@@ -20,7 +20,8 @@ import java.util.regex.Pattern;
  */
 final class FixedService {
     private static final Logger log = LoggerFactory.getLogger(FixedService.class);
-    private static final Pattern OPTION = Pattern.compile("([^=]+)=(?:(?:\\[(.+)]|([^:]+)):)?(\\d{1,5})");
+    private static final Pattern OPTION =
+            Pattern.compile("([^=]+)=(?:(?:\\[(.+)]|([^:]+)):)?(\\d{1,5})");
     private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d+){3}|::1");
 
     private final GossipDiscovery node;
@@ -39,12 +40,18 @@ final class FixedService {
         Matcher parts = OPTION.matcher(option.toLowerCase(Locale.ROOT));
         if (!parts.matches() || Integer.parseInt(parts.group(4)) == 0) {
             throw new IllegalArgumentException(
-                    "--service is '" + option + "'. Write db=5432 for this machine, or db=HOST:5432.");
+                    "--service is '"
+                            + option
+                            + "'. Write db=5432 for this machine, or db=HOST:5432.");
         }
         String given = parts.group(2) != null ? parts.group(2) : parts.group(3);
-        if (given != null && LOOPBACK.matcher(given).matches() && !node.self().address().isLoopback()) {
+        if (given != null
+                && LOOPBACK.matcher(given).matches()
+                && !node.self().address().isLoopback()) {
             throw new IllegalArgumentException(
-                    "--service is '" + option + "', which other machines cannot call. Leave out the host.");
+                    "--service is '"
+                            + option
+                            + "', which other machines cannot call. Leave out the host.");
         }
         String host = given != null ? given : node.self().address().host();
         int port = Integer.parseInt(parts.group(4));
@@ -78,7 +85,11 @@ final class FixedService {
             node.held().hold(instance, holding);
         }
         if (!Boolean.TRUE.equals(wasUp)) {
-            log.info("This agent lists {} at {}:{}", instance.service(), instance.host(), instance.port());
+            log.info(
+                    "This agent lists {} at {}:{}",
+                    instance.service(),
+                    instance.host(),
+                    instance.port());
         }
         wasUp = true;
     }
@@ -91,13 +102,17 @@ final class FixedService {
         if (!Boolean.FALSE.equals(wasUp)) {
             log.warn(
                     "{} at {}:{} {}. This agent does not list it until it can connect",
-                    instance.service(), instance.host(), instance.port(), reason);
+                    instance.service(),
+                    instance.host(),
+                    instance.port(),
+                    reason);
         }
         wasUp = false;
     }
 
     private boolean isEqual(CatalogEntry entry) {
-        return entry.instance().equals(instance) && entry.hold().filter(it -> it.holding() == holding).isPresent();
+        return entry.instance().equals(instance)
+                && entry.hold().filter(it -> it.holding() == holding).isPresent();
     }
 
     private Optional<CatalogEntry> listed() {

@@ -33,7 +33,8 @@ final class HealthPath {
      */
     HealthPath(Address server, boolean isSecure, String path) {
         if (!path.startsWith("/")) {
-            throw new IllegalArgumentException("--health is '" + path + "'. Write a path such as /healthz.");
+            throw new IllegalArgumentException(
+                    "--health is '" + path + "'. Write a path such as /healthz.");
         }
         uri = URI.create((isSecure ? "https://" : "http://") + server + path);
     }

@@ -46,7 +46,8 @@ final class NodeOptions {
     @Option(
             names = "--advertise",
             paramLabel = "IP",
-            description = "Address that others use. Default: --bind, or the one that leads to the first seed")
+            description =
+                    "Address that others use. Default: --bind, or the one that leads to the first seed")
     private String advertise = "";
 
     @Option(
@@ -60,7 +61,8 @@ final class NodeOptions {
 
     @Option(
             names = "--no-encryption",
-            description = "Join a cluster without a key. Everybody who reaches the port can redirect calls")
+            description =
+                    "Join a cluster without a key. Everybody who reaches the port can redirect calls")
     private boolean isPlain;
 
     /**
@@ -82,7 +84,9 @@ final class NodeOptions {
         try {
             return GossipDiscovery.start(config);
         } catch (StartFailedException e) {
-            if (e.reason() != StartFailedException.Reason.PORT_TAKEN || bindPort != null || advertisePort != 0) {
+            if (e.reason() != StartFailedException.Reason.PORT_TAKEN
+                    || bindPort != null
+                    || advertisePort != 0) {
                 throw e;
             }
             return GossipDiscovery.start(config.bind(it -> it.withPorts(0, 0)));
@@ -102,9 +106,13 @@ final class NodeOptions {
     GossipConfig config(SharedOptions shared) {
         Address bound = ip("--bind", bind);
         List<String> seeds =
-                shared.seeds().isEmpty() ? defaultSeeds(bound) : shared.seeds().stream().map(this::seed).toList();
+                shared.seeds().isEmpty()
+                        ? defaultSeeds(bound)
+                        : shared.seeds().stream().map(this::seed).toList();
         Address advertised =
-                !advertise.isEmpty() ? ip("--advertise", advertise) : bound.isWildcard() ? choose(bound, seeds) : bound;
+                !advertise.isEmpty()
+                        ? ip("--advertise", advertise)
+                        : bound.isWildcard() ? choose(bound, seeds) : bound;
         if (advertised.isLoopback()) {
             checkSeedsAreHere(seeds);
         }
@@ -118,7 +126,8 @@ final class NodeOptions {
                                         .withPorts(
                                                 bindPort == null ? Ports.FIRST : bindPort,
                                                 bindPort == null ? Ports.LAST : bindPort)
-                                        .withAdvertisedAddress(advertised.equals(bound) ? "" : advertised.host())
+                                        .withAdvertisedAddress(
+                                                advertised.equals(bound) ? "" : advertised.host())
                                         .withAdvertisedPort(advertisePort));
     }
 
@@ -143,10 +152,12 @@ final class NodeOptions {
         String fix = "add --bind 0.0.0.0 and the key of the cluster.";
         Seeds seeds = Seeds.parse(texts);
         if (seeds.isLiteral() && seeds.resolve().stream().noneMatch(ThisMachine::has)) {
-            throw new IllegalArgumentException(problem + " All seeds are on other machines, so " + fix);
+            throw new IllegalArgumentException(
+                    problem + " All seeds are on other machines, so " + fix);
         }
         if (!seeds.isLiteral() && texts.stream().noneMatch(it -> it.startsWith("localhost:"))) {
-            LoggerFactory.getLogger(NodeOptions.class).warn("{} If the seeds are on other machines, {}", problem, fix);
+            LoggerFactory.getLogger(NodeOptions.class)
+                    .warn("{} If the seeds are on other machines, {}", problem, fix);
         }
     }
 
@@ -164,7 +175,8 @@ final class NodeOptions {
             List<NetworkInterface> all = Collections.list(NetworkInterface.getNetworkInterfaces());
             all.sort(Comparator.comparingInt(NetworkInterface::getIndex));
             for (NetworkInterface network : all) {
-                for (Address address : network.inetAddresses().map(it -> Address.of(it, 1)).toList()) {
+                for (Address address :
+                        network.inetAddresses().map(it -> Address.of(it, 1)).toList()) {
                     if (network.isUp() && address.isV4() && !address.isLoopback()) {
                         return address;
                     }
@@ -181,7 +193,11 @@ final class NodeOptions {
             return Address.of(text, 1);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    option + " is '" + text + "'. Write an IP address without a port, such as 10.0.0.7.", e);
+                    option
+                            + " is '"
+                            + text
+                            + "'. Write an IP address without a port, such as 10.0.0.7.",
+                    e);
         }
     }
 

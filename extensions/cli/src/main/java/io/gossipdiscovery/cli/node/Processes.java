@@ -23,7 +23,9 @@ final class Processes {
             process.destroy();
         } else if (process.isAlive()) {
             try {
-                new ProcessBuilder("/bin/sh", "-c", "kill -s " + signal + " " + process.pid()).start().waitFor();
+                new ProcessBuilder("/bin/sh", "-c", "kill -s " + signal + " " + process.pid())
+                        .start()
+                        .waitFor();
             } catch (IOException e) {
                 LoggerFactory.getLogger(Processes.class)
                         .warn("The program does not get SIG{}, because that needs /bin/sh", signal);

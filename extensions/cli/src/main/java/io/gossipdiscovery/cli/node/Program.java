@@ -14,7 +14,9 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
-/** Runs a program, and passes signals on to it. Drains its instance before a signal that stops it. */
+/**
+ * Runs a program, and passes signals on to it. Drains its instance before a signal that stops it.
+ */
 final class Program {
     private static final Logger log = LoggerFactory.getLogger(Program.class);
 
@@ -69,7 +71,9 @@ final class Program {
             child = command.start();
         } catch (IOException e) {
             log.error("{}", e.getMessage());
-            return NO_SUCH_FILE.matcher(String.valueOf(e.getMessage())).find() ? NOT_FOUND : CANNOT_START;
+            return NO_SUCH_FILE.matcher(String.valueOf(e.getMessage())).find()
+                    ? NOT_FOUND
+                    : CANNOT_START;
         }
         try {
             registration.startChecks();
@@ -89,7 +93,8 @@ final class Program {
      * Takes a signal. Thread-safe.
      *
      * @param name such as {@code TERM}
-     * @param hasReachedChild whether the program has received it too, so that it must not get it twice
+     * @param hasReachedChild whether the program has received it too, so that it must not get it
+     *     twice
      */
     void signal(String name, boolean hasReachedChild) {
         events.add(
@@ -124,7 +129,8 @@ final class Program {
             Processes.send(signal, child.toHandle());
         }
         if (state != State.STOPPING && killAfter != null) {
-            CompletableFuture.delayedExecutor(killAfter.toMillis(), TimeUnit.MILLISECONDS, Runnable::run)
+            CompletableFuture.delayedExecutor(
+                            killAfter.toMillis(), TimeUnit.MILLISECONDS, Runnable::run)
                     .execute(() -> events.add(this::kill));
         }
         state = State.STOPPING;
@@ -137,7 +143,9 @@ final class Program {
         descendants.forEach(ProcessHandle::destroyForcibly);
     }
 
-    /** Stops what the program has left behind. A shell ends on SIGTERM, but its command does not. */
+    /**
+     * Stops what the program has left behind. A shell ends on SIGTERM, but its command does not.
+     */
     private void stopDescendants(Process child) throws InterruptedException {
         descendants.forEach(ProcessHandle::destroy);
         while (descendants.stream().anyMatch(Processes::isRunning)) {

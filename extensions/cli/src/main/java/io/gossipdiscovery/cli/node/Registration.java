@@ -46,7 +46,8 @@ final class Registration {
      *
      * @param server where the program listens on this machine
      */
-    Registration(GossipDiscovery node, Instance instance, Address server, @Nullable HealthPath health) {
+    Registration(
+            GossipDiscovery node, Instance instance, Address server, @Nullable HealthPath health) {
         this.node = node;
         this.instance = instance;
         this.server = server;
@@ -166,9 +167,14 @@ final class Registration {
             return CompletableFuture.completedFuture(null);
         }
         return node.drain(TELL_ALL)
-                .handle((seen, failure) -> failure == null && seen.members() == 0 ? Duration.ZERO : lastCalls)
+                .handle(
+                        (seen, failure) ->
+                                failure == null && seen.members() == 0 ? Duration.ZERO : lastCalls)
                 .thenCompose(
-                        wait -> new CompletableFuture<Boolean>().completeOnTimeout(true, wait.toMillis(), TimeUnit.MILLISECONDS));
+                        wait ->
+                                new CompletableFuture<Boolean>()
+                                        .completeOnTimeout(
+                                                true, wait.toMillis(), TimeUnit.MILLISECONDS));
     }
 
     /** Ends the checks, and removes the instance. */

@@ -51,22 +51,39 @@ public final class RunCommand implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // set by picocli
     private CommandSpec spec;
 
-    @Option(names = "--service", required = true, paramLabel = "NAME", description = "Name that callers use")
+    @Option(
+            names = "--service",
+            required = true,
+            paramLabel = "NAME",
+            description = "Name that callers use")
     private String service = "";
 
-    @Option(names = "--port", required = true, paramLabel = "PORT", description = "Port of the program")
+    @Option(
+            names = "--port",
+            required = true,
+            paramLabel = "PORT",
+            description = "Port of the program")
     private int port;
 
-    @Option(names = "--health", paramLabel = "PATH", description = "List it only while this path answers 2xx")
+    @Option(
+            names = "--health",
+            paramLabel = "PATH",
+            description = "List it only while this path answers 2xx")
     private String health = "";
 
-    @Option(names = "--host", paramLabel = "HOST", description = "Host that callers use. Default: the node's address")
+    @Option(
+            names = "--host",
+            paramLabel = "HOST",
+            description = "Host that callers use. Default: the node's address")
     private String host = "";
 
     @Option(names = "--secure", description = "The program serves HTTPS")
     private boolean isSecure;
 
-    @Option(names = "--id", paramLabel = "ID", description = "Default: the service and 8 random characters")
+    @Option(
+            names = "--id",
+            paramLabel = "ID",
+            description = "Default: the service and 8 random characters")
     private String id = "";
 
     @Option(names = "--version", paramLabel = "VERSION", description = "Version of the program")
@@ -75,13 +92,17 @@ public final class RunCommand implements Callable<Integer> {
     @Option(names = "--tag", paramLabel = "TAG", description = "Tag in Consul's API. Repeatable")
     private List<String> tags = List.of();
 
-    @Option(names = "--metadata", paramLabel = "NAME=VALUE", description = "Fact for callers. Repeatable")
+    @Option(
+            names = "--metadata",
+            paramLabel = "NAME=VALUE",
+            description = "Fact for callers. Repeatable")
     private Map<String, String> metadata = new HashMap<>();
 
     @Option(
             names = "--drain",
             paramLabel = "SECONDS",
-            description = "Time for callers that cache, after all nodes know of the stop. Default: 1")
+            description =
+                    "Time for callers that cache, after all nodes know of the stop. Default: 1")
     private double drain = 1;
 
     @Option(
@@ -92,7 +113,10 @@ public final class RunCommand implements Callable<Integer> {
 
     @Mixin private NodeOptions nodeOptions = new NodeOptions();
 
-    @Parameters(arity = "1..*", paramLabel = "PROGRAM", description = "The program and its arguments")
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "PROGRAM",
+            description = "The program and its arguments")
     private List<String> command = List.of();
 
     @Override
@@ -114,7 +138,8 @@ public final class RunCommand implements Callable<Integer> {
     private void checkArguments() {
         List<String> all = spec.root().commandLine().getParseResult().expandedArgs();
         if (!all.subList(all.indexOf("--") + 1, all.size()).equals(command)) {
-            throw new IllegalArgumentException("Write -- before the program, so that it gets all its arguments.");
+            throw new IllegalArgumentException(
+                    "Write -- before the program, so that it gets all its arguments.");
         }
         if (command.stream().anyMatch(it -> it.indexOf('\uFFFD') >= 0)) {
             throw new IllegalArgumentException(
@@ -140,9 +165,17 @@ public final class RunCommand implements Callable<Integer> {
                         killAfter == null ? null : seconds("--kill-after", killAfter));
         Signals.handle(
                 name -> program.signal(name, name.equals("INT") && Processes.isInForeground()),
-                "TERM", "INT", "HUP", "USR1", "USR2");
+                "TERM",
+                "INT",
+                "HUP",
+                "USR1",
+                "USR2");
         ProcessBuilder child = new ProcessBuilder(command).inheritIO();
-        List<String> keys = node.config().security().keys().stream().map(String::strip).filter(it -> it.endsWith("=")).toList();
+        List<String> keys =
+                node.config().security().keys().stream()
+                        .map(String::strip)
+                        .filter(it -> it.endsWith("="))
+                        .toList();
         child.environment().keySet().removeIf(name -> name.startsWith(Cluster.KEY_VARIABLE));
         child.environment().values().removeIf(value -> keys.stream().anyMatch(value::contains));
         SmallHeap.keep();
@@ -156,7 +189,9 @@ public final class RunCommand implements Callable<Integer> {
         }
         return Instance.of(
                         service,
-                        id.isEmpty() ? service + "-" + UUID.randomUUID().toString().substring(0, 8) : id,
+                        id.isEmpty()
+                                ? service + "-" + UUID.randomUUID().toString().substring(0, 8)
+                                : id,
                         host.isEmpty() ? node.self().address().host() : host,
                         port)
                 .withSecure(isSecure)
@@ -164,7 +199,9 @@ public final class RunCommand implements Callable<Integer> {
                 .withMetadata(all);
     }
 
-    /** Returns the address that callers use. If only a port mapping leads here, returns loopback. */
+    /**
+     * Returns the address that callers use. If only a port mapping leads here, returns loopback.
+     */
     private Address server(String callersHost) {
         Address loopback = Address.of(InetAddress.getLoopbackAddress(), port);
         try {

@@ -18,8 +18,10 @@ final class Signals {
             try {
                 handle(name, () -> handler.accept(name));
             } catch (ReflectiveOperationException e) {
-                if (!(e instanceof InvocationTargetException && e.getCause() instanceof IllegalArgumentException)) {
-                    throw new IllegalStateException("This Java lacks the module jdk.unsupported", e);
+                if (!(e instanceof InvocationTargetException
+                        && e.getCause() instanceof IllegalArgumentException)) {
+                    throw new IllegalStateException(
+                            "This Java lacks the module jdk.unsupported", e);
                 }
             }
         }

@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.Map;
 
 class NodeOptionsTest {
-    private record Seeds(List<String> seeds, Map<String, String> environment) implements SharedOptions {
+    private record Seeds(List<String> seeds, Map<String, String> environment)
+            implements SharedOptions {
         @Override
         public GossipConfig applyTo(GossipConfig preset) {
             return preset;
@@ -20,7 +21,8 @@ class NodeOptionsTest {
     }
 
     private static GossipConfig config(List<String> seeds, String... options) {
-        return CommandLine.populateCommand(new NodeOptions(), options).config(new Seeds(seeds, Map.of()));
+        return CommandLine.populateCommand(new NodeOptions(), options)
+                .config(new Seeds(seeds, Map.of()));
     }
 
     @Test
@@ -35,7 +37,12 @@ class NodeOptionsTest {
     @Test
     void beyondLoopbackANameOfSeedsGetsTheOwnPort() {
         GossipConfig config =
-                config(List.of("dns:shop", "10.0.0.8"), "--bind=0.0.0.0", "--bind-port=7000", "--advertise=10.0.0.7", "--zone=a");
+                config(
+                        List.of("dns:shop", "10.0.0.8"),
+                        "--bind=0.0.0.0",
+                        "--bind-port=7000",
+                        "--advertise=10.0.0.7",
+                        "--zone=a");
 
         assertThat(config.seeds()).containsExactly("shop:7000", "10.0.0.8:7946");
         assertThat(config.bind().advertisedAddress()).isEqualTo("10.0.0.7");

@@ -55,7 +55,8 @@ class RegistrationTest {
     }
 
     private Registration register(HealthPath path) {
-        return new Registration(node, Instance.of("a", "a-1", address.host(), address.port()), address, path);
+        return new Registration(
+                node, Instance.of("a", "a-1", address.host(), address.port()), address, path);
     }
 
     private InstanceStatus check(Registration registration, int answer) {

@@ -40,7 +40,9 @@ public final class BridgePorts {
             }
         }
         if (!off.isEmpty()) {
-            environment.getPropertySources().addFirst(new MapPropertySource("gossipDiscoveryTestBridge", off));
+            environment
+                    .getPropertySources()
+                    .addFirst(new MapPropertySource("gossipDiscoveryTestBridge", off));
         }
     }
 

@@ -28,15 +28,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Compares {@code docs/reference/settings.md} with the configuration metadata of the starter and the bridge. To
- * write the table of the page again, run this test with {@code -Dsettings.rewrite=true}.
+ * Compares {@code docs/reference/settings.md} with the configuration metadata of the starter and
+ * the bridge. To write the table of the page again, run this test with {@code
+ * -Dsettings.rewrite=true}.
  */
 class SettingsPageTest {
     private static final Path DOCS = Path.of("../docs");
     private static final Path PAGE = DOCS.resolve("reference/settings.md");
     private static final Path README = Path.of("../README.md");
     private static final Path BRIDGE =
-            DOCS.resolveSibling("extensions/bridge/src/main/resources/META-INF/spring-configuration-metadata.json");
+            DOCS.resolveSibling(
+                    "extensions/bridge/src/main/resources/META-INF/spring-configuration-metadata.json");
     private static final String TABLE = "| property | default | meaning |\n|---|---|---|\n";
     private static final Pattern NAME =
             Pattern.compile("gossip\\.discovery(\\.[a-z][a-z-]*)+(?![a-z*])");
