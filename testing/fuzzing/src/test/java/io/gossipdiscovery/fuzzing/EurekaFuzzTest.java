@@ -51,11 +51,16 @@ class EurekaFuzzTest {
 
     private static final XMLInputFactory XML = XMLInputFactory.newDefaultFactory();
     private static final EmbeddedChannel CHANNEL = new EmbeddedChannel();
-    private static final GossipDiscovery NODE = GossipDiscovery.start(GossipConfig.local().bind("127.0.0.1", 0));
+    private static final GossipDiscovery NODE =
+            GossipDiscovery.start(GossipConfig.local().bind("127.0.0.1", 0));
 
     /** Has no port, so it is ready at once, and sends no probes. */
     private static final BridgeContext CONTEXT =
-            new BridgeContext(NODE, BridgeConfig.create().withNoProbe(List.of("*")), CHANNEL.eventLoop(), new Counters());
+            new BridgeContext(
+                    NODE,
+                    BridgeConfig.create().withNoProbe(List.of("*")),
+                    CHANNEL.eventLoop(),
+                    new Counters());
 
     static Stream<byte[]> samples() {
         return Stream.of(
@@ -113,7 +118,9 @@ class EurekaFuzzTest {
         head.headers().set("Content-Type", "application/json");
         try {
             byte[] body = lines[1].getBytes(StandardCharsets.UTF_8);
-            return api.handle(Request.of(head, CHANNEL).with(body, ServicePatterns.ALL)).join().status();
+            return api.handle(Request.of(head, CHANNEL).with(body, ServicePatterns.ALL))
+                    .join()
+                    .status();
         } catch (Refusal refusal) {
             return refusal.response().status();
         }

@@ -94,7 +94,9 @@ final class Copier {
             }
         }
         if (!copied.isEmpty()) { // a server that has just started lists nothing
-            before.keySet().stream().filter(it -> !copied.containsKey(it)).forEach(registry::endCopy);
+            before.keySet().stream()
+                    .filter(it -> !copied.containsKey(it))
+                    .forEach(registry::endCopy);
         }
         before = copied;
         if (!hasCopied || isFailing) {

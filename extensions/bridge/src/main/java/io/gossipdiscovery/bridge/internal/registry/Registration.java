@@ -60,7 +60,9 @@ public record Registration(Instance instance, Map<Field, String> fields) {
             String value = stored.get(field.key);
             fields.put(
                     field,
-                    value == null ? field.usual(instance, fields) : field.lengthen(value, instance));
+                    value == null
+                            ? field.usual(instance, fields)
+                            : field.lengthen(value, instance));
         }
         return new Registration(instance, fields);
     }

@@ -155,7 +155,8 @@ public final class Registry {
     /** Returns what a client has registered at any bridge, also if this one does not list it. */
     public @Nullable Registration find(Instance.Key key) {
         Lease lease = leases.get(key);
-        Instance known = lease != null && isCurrent(lease) ? lease.instance() : cluster.heldByOthers(key);
+        Instance known =
+                lease != null && isCurrent(lease) ? lease.instance() : cluster.heldByOthers(key);
         return known == null ? null : Registration.unpack(known);
     }
 

@@ -51,7 +51,8 @@ final class Clients {
     }
 
     static URI uri(Bridge bridge) {
-        return URI.create("http://127.0.0.1:" + bridge.addresses().get(Api.EUREKA).getPort() + "/eureka/");
+        return URI.create(
+                "http://127.0.0.1:" + bridge.addresses().get(Api.EUREKA).getPort() + "/eureka/");
     }
 
     /**
@@ -63,7 +64,8 @@ final class Clients {
     static Answer send(Bridge bridge, String request, String body, String... headers) {
         try {
             String[] words = request.split(" ");
-            var http = (HttpURLConnection) URI.create(uri(bridge) + words[1]).toURL().openConnection();
+            var http =
+                    (HttpURLConnection) URI.create(uri(bridge) + words[1]).toURL().openConnection();
             http.setRequestMethod(words[0]);
             http.setRequestProperty("Accept", "application/json");
             http.setRequestProperty("Content-Type", "application/json");
@@ -77,7 +79,10 @@ final class Clients {
             int status = http.getResponseCode();
             boolean isGzipped = "gzip".equals(http.getContentEncoding());
             try (InputStream in = status < 400 ? http.getInputStream() : http.getErrorStream()) {
-                byte[] bytes = in == null ? new byte[0] : (isGzipped ? new GZIPInputStream(in) : in).readAllBytes();
+                byte[] bytes =
+                        in == null
+                                ? new byte[0]
+                                : (isGzipped ? new GZIPInputStream(in) : in).readAllBytes();
                 return new Answer(status, new String(bytes, StandardCharsets.UTF_8), isGzipped);
             }
         } catch (IOException e) {

@@ -76,7 +76,8 @@ class EurekaApiTest {
     }
 
     private URI oldServer(JsonObject... instances) throws IOException {
-        String list = "{\"applications\":{\"application\":{\"instance\":" + List.of(instances) + "}}}";
+        String list =
+                "{\"applications\":{\"application\":{\"instance\":" + List.of(instances) + "}}}";
         HttpServer server = HttpServer.create(new InetSocketAddress(LOOPBACK, 0), 0);
         server.createContext(
                 "/eureka/apps/",
@@ -88,7 +89,8 @@ class EurekaApiTest {
                 });
         server.start();
         closeables.add(() -> server.stop(0));
-        return URI.create("http://me:secret@127.0.0.1:" + server.getAddress().getPort() + "/eureka");
+        return URI.create(
+                "http://me:secret@127.0.0.1:" + server.getAddress().getPort() + "/eureka");
     }
 
     private static int status(Bridge bridge, String request) {
@@ -104,9 +106,19 @@ class EurekaApiTest {
         Bridge bridge = ready(CONFIG);
         assertThat(status(bridge, "PUT apps/ORDERS/one")).isEqualTo(404);
         assertThat(send(bridge, "POST v2/apps/ORDERS/", body(ONE)).status()).isEqualTo(204);
-        assertThat(status(bridge, "PUT apps/ORDERS/one?status=UP&lastDirtyTimestamp=1767225600000")).isEqualTo(200);
-        assertThat(status(bridge, "PUT apps/ORDERS/one?lastDirtyTimestamp=1767225600001")).isEqualTo(404);
-        for (String path : List.of("apps/", "v2/apps", "apps/orders", "apps/ORDERS/one", "instances/one", "vips/orders", "svips/orders")) {
+        assertThat(status(bridge, "PUT apps/ORDERS/one?status=UP&lastDirtyTimestamp=1767225600000"))
+                .isEqualTo(200);
+        assertThat(status(bridge, "PUT apps/ORDERS/one?lastDirtyTimestamp=1767225600001"))
+                .isEqualTo(404);
+        for (String path :
+                List.of(
+                        "apps/",
+                        "v2/apps",
+                        "apps/orders",
+                        "apps/ORDERS/one",
+                        "instances/one",
+                        "vips/orders",
+                        "svips/orders")) {
             awaitText(bridge, "GET " + path, "\"instanceId\":\"one\"");
             assertThat(send(bridge, "GET " + path, "").body()).doesNotContain("_eureka");
         }
@@ -127,35 +139,57 @@ class EurekaApiTest {
         assertThat(before).contains("\"apps__hashcode\":\"FULL_", "\"application\":[]");
         assertThat(send(bridge, "GET apps/delta", "").body()).isEqualTo(before);
         assertThat(send(bridge, "GET apps", "").body()).contains("\"UP_1_\"");
-        assertThat(status(bridge, "PUT apps/ORDERS/one/metadata?colour=red&token=secret")).isEqualTo(200);
-        awaitText(bridge, "GET apps", "\"metadata\":{\"colour\":\"red\",\"management.port\":\"8080\"}");
+        assertThat(status(bridge, "PUT apps/ORDERS/one/metadata?colour=red&token=secret"))
+                .isEqualTo(200);
+        awaitText(
+                bridge,
+                "GET apps",
+                "\"metadata\":{\"colour\":\"red\",\"management.port\":\"8080\"}");
         assertThat(send(bridge, "GET apps/delta", "").body()).isNotEqualTo(before);
     }
 
     @Test
     void anOverrideLastsUntilItIsDeleted() throws IOException {
         Bridge bridge = ready(CONFIG, ONE);
-        assertThat(status(bridge, "PUT apps/ORDERS/one/status?value=OUT_OF_SERVICE")).isEqualTo(200);
+        assertThat(status(bridge, "PUT apps/ORDERS/one/status?value=OUT_OF_SERVICE"))
+                .isEqualTo(200);
         send(bridge, "POST apps/ORDERS", body(ONE));
         assertThat(status(bridge, "PUT apps/ORDERS/one?status=UP")).isEqualTo(200);
         awaitText(bridge, "GET instances/one", "\"status\":\"OUT_OF_SERVICE\"");
         assertThat(status(bridge, "DELETE apps/ORDERS/one/status")).isEqualTo(200);
         assertThat(status(bridge, "PUT apps/ORDERS/one?status=UP")).isEqualTo(404);
         send(bridge, "POST apps/ORDERS", body(ONE));
-        awaitText(bridge, "GET instances/one", "\"status\":\"UP\",\"overriddenStatus\":\"UNKNOWN\"");
+        awaitText(
+                bridge, "GET instances/one", "\"status\":\"UP\",\"overriddenStatus\":\"UNKNOWN\"");
     }
 
     @Test
     void membersAreUpOnlyIfTheyGetCallsAndAnyMetadataIsValidXml() throws Exception {
         Bridge bridge = ready(CONFIG);
-        Map<String, String> metadata = Map.of("a/b:c_d", "<&\uffff", "management.port", "81", "management.context-path", "/m");
+        Map<String, String> metadata =
+                Map.of(
+                        "a/b:c_d",
+                        "<&\uffff",
+                        "management.port",
+                        "81",
+                        "management.context-path",
+                        "/m");
         node.register(Instance.of("Stock", "up", "localhost", 80).withMetadata(metadata));
         node.register(Instance.of("Stock", "no-port", "127.0.0.1", 0));
         node.register(Instance.of("Stock", "ends", "::1", 80).withStatus(InstanceStatus.DRAINING));
-        awaitText(bridge, "GET apps", "DOWN_1_OUT_OF_SERVICE_1_UP_1_", "\"hostName\":\"localhost\",\"app\":\"STOCK\",\"ipAddr\":\"127.0.0.1\"", "http://localhost:81/m/health", "http://[::1]:80/");
+        awaitText(
+                bridge,
+                "GET apps",
+                "DOWN_1_OUT_OF_SERVICE_1_UP_1_",
+                "\"hostName\":\"localhost\",\"app\":\"STOCK\",\"ipAddr\":\"127.0.0.1\"",
+                "http://localhost:81/m/health",
+                "http://[::1]:80/");
 
-        InputSource xml = new InputSource(new StringReader(send(bridge, "GET apps", "", "Accept", "*/*").body()));
-        String path = "/applications/application/instance[status='UP'][port/@enabled='true']/metadata/a_.002fb_.003ac__d";
+        InputSource xml =
+                new InputSource(
+                        new StringReader(send(bridge, "GET apps", "", "Accept", "*/*").body()));
+        String path =
+                "/applications/application/instance[status='UP'][port/@enabled='true']/metadata/a_.002fb_.003ac__d";
         assertThat(XPathFactory.newInstance().newXPath().evaluate(path, xml)).isEqualTo("<&\ufffd");
     }
 
@@ -188,8 +222,15 @@ class EurekaApiTest {
                         send(bridge, "PUT apps/ORDERS/one/metadata?management.port=x", ""),
                         send(bridge, "PUT apps/ORDERS/one?lastDirtyTimestamp=x", ""),
                         send(bridge, "DELETE apps/ORDERS", ""),
-                        send(bridge, "POST apps/ORDERS", "<instance/>", "Content-Type", "application/xml"));
-        assertThat(answers).extracting(Answer::status).containsExactly(400, 400, 400, 400, 400, 400, 405, 415);
+                        send(
+                                bridge,
+                                "POST apps/ORDERS",
+                                "<instance/>",
+                                "Content-Type",
+                                "application/xml"));
+        assertThat(answers)
+                .extracting(Answer::status)
+                .containsExactly(400, 400, 400, 400, 400, 400, 405, 415);
         assertThat(answers).allMatch(it -> it.body().endsWith(".\n"));
         assertThat(bridge.counters()).containsEntry("http.invalid", 8L);
         assertThat(node.held().all()).isEqualTo(before);
@@ -197,13 +238,24 @@ class EurekaApiTest {
 
     @Test
     void aTokenWritesOnlyItsServices(@TempDir Path folder) throws IOException {
-        Path file = Files.writeString(folder.resolve("tokens"), "token-of-the-stock register stock*\n");
+        Path file =
+                Files.writeString(folder.resolve("tokens"), "token-of-the-stock register stock*\n");
         Bridge bridge = ready(CONFIG.withTokenFile(file), ONE);
         String[] token = {"Authorization", "Bearer token-of-the-stock"};
-        for (String request : List.of("POST apps/ORDERS", "PUT apps/ORDERS/one", "DELETE apps/ORDERS/one", "PUT apps/ORDERS/one/status?value=DOWN", "DELETE apps/ORDERS/one/status", "PUT apps/ORDERS/one/metadata?a=b")) {
+        for (String request :
+                List.of(
+                        "POST apps/ORDERS",
+                        "PUT apps/ORDERS/one",
+                        "DELETE apps/ORDERS/one",
+                        "PUT apps/ORDERS/one/status?value=DOWN",
+                        "DELETE apps/ORDERS/one/status",
+                        "PUT apps/ORDERS/one/metadata?a=b")) {
             assertThat(send(bridge, request, body(ONE), token).status()).as(request).isEqualTo(403);
         }
-        assertThat(send(bridge, "POST apps/STOCK", body(spring("stock", "s", "h", 1)), token).status()).isEqualTo(204);
+        assertThat(
+                        send(bridge, "POST apps/STOCK", body(spring("stock", "s", "h", 1)), token)
+                                .status())
+                .isEqualTo(204);
     }
 
     @Test
@@ -250,7 +302,10 @@ class EurekaApiTest {
         assertThat(send(bridge, "GET instances/one", "").json("instance")).isEqualTo(ONE);
         assertThat(authorization).isEqualTo("Basic bWU6c2VjcmV0");
         assertThat(new OldServer(server).toString()).doesNotContain("secret");
-        assertThat(new OldServer(server).read().problems()).singleElement().asString().contains("ORDER_SERVICE");
+        assertThat(new OldServer(server).read().problems())
+                .singleElement()
+                .asString()
+                .contains("ORDER_SERVICE");
     }
 
     @Test
@@ -259,7 +314,10 @@ class EurekaApiTest {
         GossipDiscovery holder = node;
         for (int i = 0; i < 2; i++) {
             GossipDiscovery next = nodes.start();
-            Bridge second = start(next, CONFIG.withCopyFrom(List.of(URI.create("http://127.0.0.1:1/eureka"))));
+            Bridge second =
+                    start(
+                            next,
+                            CONFIG.withCopyFrom(List.of(URI.create("http://127.0.0.1:1/eureka"))));
             await().until(second::isReady);
             assertThat(send(second, "GET apps", "").body()).contains("UP_1_");
             bridge.close();

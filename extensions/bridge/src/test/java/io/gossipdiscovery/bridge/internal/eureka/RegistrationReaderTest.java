@@ -23,13 +23,18 @@ import java.util.Map;
 class RegistrationReaderTest {
     private static JsonObject with(String changes) {
         JsonObject json = Clients.spring("orders", "one", "shop.example", 8080);
-        JsonParser.parseString(changes).getAsJsonObject().entrySet().forEach(it -> json.add(it.getKey(), it.getValue()));
+        JsonParser.parseString(changes)
+                .getAsJsonObject()
+                .entrySet()
+                .forEach(it -> json.add(it.getKey(), it.getValue()));
         return json;
     }
 
     private static JsonObject write(Instance packed) {
         byte[] body = new Documents(true, false).instance(Registration.unpack(packed)).body();
-        return JsonParser.parseString(new String(body, StandardCharsets.UTF_8)).getAsJsonObject().getAsJsonObject("instance");
+        return JsonParser.parseString(new String(body, StandardCharsets.UTF_8))
+                .getAsJsonObject()
+                .getAsJsonObject("instance");
     }
 
     @ParameterizedTest
@@ -50,7 +55,10 @@ class RegistrationReaderTest {
 
     @Test
     void aShortRegistrationGetsEurekasDefaultsAndNoUrls() {
-        JsonObject sent = JsonParser.parseString("{app: 'js', hostName: 'h', ipAddr: '10.0.0.1', port: 80, metadata: {n: 1, '@class': 'x'}}").getAsJsonObject();
+        JsonObject sent =
+                JsonParser.parseString(
+                                "{app: 'js', hostName: 'h', ipAddr: '10.0.0.1', port: 80, metadata: {n: 1, '@class': 'x'}}")
+                        .getAsJsonObject();
         JsonObject read = write(RegistrationReader.read(sent).pack());
         assertThat(read.get("instanceId").getAsString()).isEqualTo("h");
         assertThat(read.get("status").getAsString()).isEqualTo("UP");
@@ -74,13 +82,16 @@ class RegistrationReaderTest {
                 "{instanceId: '\\ud800'}       | no valid Unicode",
             })
     void aWrongRegistrationNamesItsFault(String changes, String reason) {
-        assertThatIllegalArgumentException().isThrownBy(() -> RegistrationReader.read(with(changes))).withMessageContaining(reason);
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> RegistrationReader.read(with(changes)))
+                .withMessageContaining(reason);
     }
 
     @Test
     void aForgedMarkDoesNotBreakTheList() {
         String mark = "port=x lease=99999999999 dc=Amazon aws=[{ override=DRAINING = t";
-        JsonObject read = write(Instance.of("a", "b", "c", 1).withMetadata(Map.of(Registration.MARK, mark)));
+        JsonObject read =
+                write(Instance.of("a", "b", "c", 1).withMetadata(Map.of(Registration.MARK, mark)));
         assertThat(read.get("overriddenStatus").getAsString()).isEqualTo("UNKNOWN");
         assertThat(read.get("metadata")).hasToString("{}");
     }
@@ -91,7 +102,9 @@ class RegistrationReaderTest {
             GossipDiscovery node = nodes.start();
             String host = "ip-10-120-130-140.eu-west-1.compute.internal";
             for (int port = 10_000; port < 12_000; port++) {
-                JsonObject json = Clients.spring("order-service", host + ":order-service:" + port, host, port);
+                JsonObject json =
+                        Clients.spring(
+                                "order-service", host + ":order-service:" + port, host, port);
                 json.getAsJsonObject("metadata").addProperty("zone", "eu-west-1a");
                 node.held().hold(RegistrationReader.read(json).pack(), Holding.ELSEWHERE);
             }

@@ -19,7 +19,12 @@ class ReadinessTest {
         "it knows them but not the members,  false, true,  true,  true,  false",
     })
     void aBridgeThatMayLackInstancesWaitsFortySeconds(
-            String name, boolean joins, boolean alone, boolean eureka, boolean knows, boolean ready) {
+            String name,
+            boolean joins,
+            boolean alone,
+            boolean eureka,
+            boolean knows,
+            boolean ready) {
         Readiness facts = new Readiness(joins, alone, eureka, knows);
         assertThat(facts.isReady(Duration.ZERO)).isEqualTo(ready);
         assertThat(facts.isReady(Duration.ofMillis(39_999))).isEqualTo(ready);

@@ -45,7 +45,8 @@ class PortStateTest {
             if (event == 'h') {
                 port.heard();
             } else {
-                port.probed(Result.values()["arte".indexOf(event)], new Machines(machines, failing));
+                port.probed(
+                        Result.values()["arte".indexOf(event)], new Machines(machines, failing));
             }
         }
         assertThat(port.verdict()).isEqualTo(expected);

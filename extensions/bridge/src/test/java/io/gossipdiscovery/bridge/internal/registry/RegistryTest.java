@@ -51,7 +51,9 @@ class RegistryTest {
         }
 
         void awaitListed(Registration registration) {
-            await().until(() -> Nodes.instances(node, "orders"), List.of(registration.pack())::equals);
+            await().until(
+                            () -> Nodes.instances(node, "orders"),
+                            List.of(registration.pack())::equals);
         }
 
         void awaitCopiesOfOthers(int count) {
@@ -146,7 +148,10 @@ class RegistryTest {
         Side b = new Side();
         awaitIds(b.node, "orders", "one", "other");
         a.leave();
-        await().until(() -> b.node.catalog().all("orders").stream().allMatch(CatalogEntry::isOrphan));
+        await().until(
+                        () ->
+                                b.node.catalog().all("orders").stream()
+                                        .allMatch(CatalogEntry::isOrphan));
         b.registry.catalogChanged();
         b.pass(90);
         assertThat(b.held()).containsExactly("one");
@@ -235,7 +240,9 @@ class RegistryTest {
         assertThat(a.registry.register(ONE.with(Field.DIRTY, "200"))).isSameAs(lease);
         assertThat(a.held()).isEmpty();
         a.registry.probed(lease, ACCEPTED);
-        assertThat(a.node.held().all()).extracting(Instance::status).containsExactly(OUT_OF_SERVICE);
+        assertThat(a.node.held().all())
+                .extracting(Instance::status)
+                .containsExactly(OUT_OF_SERVICE);
     }
 
     @Test
@@ -266,7 +273,8 @@ class RegistryTest {
     void aMemberWithEurekasClientIsListedOnceAlsoWhileItStops() {
         Registration both = withGossipId("7");
         a.registry.register(both);
-        Instance own = Instance.of("orders", "own", "10.9.9.9", 80).withMetadata(Map.of("gossip-id", "7"));
+        Instance own =
+                Instance.of("orders", "own", "10.9.9.9", 80).withMetadata(Map.of("gossip-id", "7"));
         a.node.register(own);
         awaitIds(a.node, "orders", "own", "one");
         a.registry.catalogChanged();
@@ -334,10 +342,12 @@ class RegistryTest {
                         () -> {
                             for (int i = 1; i < 200; i++) {
                                 Instance instance = client("i" + i, i).instance();
-                                a.registry.register(Registration.unpack(instance.withMetadata(metadata)));
+                                a.registry.register(
+                                        Registration.unpack(instance.withMetadata(metadata)));
                             }
                         })
-                .isInstanceOfSatisfying(Refusal.class, it -> assertThat(it.response().status()).isEqualTo(503));
+                .isInstanceOfSatisfying(
+                        Refusal.class, it -> assertThat(it.response().status()).isEqualTo(503));
         int count = a.held().size();
         assertThat(a.registry.renew(client("i" + count, 0).key(), 0)).isNotNull();
         assertThat(a.registry.renew(client("i" + (count + 1), 0).key(), 0)).isNull();

@@ -1,0 +1,220 @@
+package io.gossipdiscovery.registries.eureka;
+
+import static io.gossipdiscovery.registries.eureka.Company.await;
+import static io.gossipdiscovery.registries.eureka.Company.awaitKnown;
+import static io.gossipdiscovery.registries.eureka.Company.complaints;
+import static io.gossipdiscovery.registries.eureka.Company.freePort;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.registries.clients.Child;
+import io.gossipdiscovery.registries.clients.OldApplication;
+import io.gossipdiscovery.registries.clients.SpringLine;
+import io.gossipdiscovery.registries.eureka.Company.Agent;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+
+/** Unchanged clients, each in a process of its own, beside an application with the starter. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class EurekaClientsTest {
+    private final Company company = new Company();
+    private final Agent agent = company.firstBridge(0);
+    private final int modern = company.modern("modern");
+
+    @AfterAll
+    void close() {
+        company.close();
+    }
+
+    @Test
+    void springBoot27() {
+        spring(SpringLine.BOOT_2_7);
+    }
+
+    @Tag("clients")
+    @ParameterizedTest
+    @EnumSource(names = {"BOOT_3_5", "BOOT_4"})
+    void laterSpringBoot(SpringLine line) {
+        spring(line);
+    }
+
+    private void spring(SpringLine line) {
+        int port = freePort();
+        String name = "old" + line.ordinal();
+        lives(
+                name,
+                port,
+                () -> company.old(line, name, port, agent.port()),
+                () -> {
+                    assertThat(Http.get(port, "/call/modern")).isEqualTo("hello");
+                    followsAReplacement(port);
+                    obeysTheOperator(name, port);
+                });
+    }
+
+    @Test
+    void eurekaJsClient() {
+        String modules = Child.FOLDER.resolve("eureka-js").toString();
+        Child.run(
+                "npm",
+                "install",
+                "--prefix",
+                modules,
+                "--no-audit",
+                "--ignore-scripts",
+                "eureka-js-client@4.5.0");
+        int port = freePort();
+        List<String> command =
+                List.of(
+                        "node",
+                        "src/test/resources/clients/eureka-client.js",
+                        modules,
+                        "" + port,
+                        "" + agent.port());
+        lives(
+                "js",
+                port,
+                () -> company.add(Child.start("js", command)),
+                () -> followsAReplacement(port));
+    }
+
+    /** Starts a client, kills it, starts it again, and stops it. */
+    private void lives(String name, int port, Supplier<Child> start, Runnable work) {
+        Child first = start.get();
+        awaitKnown(modern, name, port);
+        awaitKnown(port, "modern", modern);
+        assertThat(Http.get(modern, "/call/" + name)).isEqualTo("hello");
+        work.run();
+        assertThat(complaints(first)).isEmpty();
+
+        long refused = agent.bridge().counters().get("probe.refused");
+        first.kill();
+        awaitKnown(modern, name);
+        assertThat(agent.bridge().counters())
+                .as("a probe has removed it, not the lease")
+                .containsEntry("probe.refused", refused + 1);
+
+        Child second = start.get();
+        awaitKnown(modern, name, port);
+        awaitKnown(port, "modern", modern);
+        second.stop();
+        await().until(() -> company.observer.catalog().all(name).isEmpty());
+        assertThat(complaints(second)).isEmpty();
+        assertThat(agent.bridge().counters())
+                .containsEntry("http.invalid", 0L)
+                .containsEntry("http.errors", 0L)
+                .containsEntry("eureka.expired", 0L);
+    }
+
+    /** The number of instances with each status stays the same, and so would Eureka's hash. */
+    private void followsAReplacement(int client) {
+        Instance first = Instance.of("replaced", "first", "127.0.0.1", 1001);
+        Instance second = first.withId("second").withPort(1002);
+        company.observer.replace(List.of(second.key()), List.of(first));
+        awaitKnown(client, "replaced", 1001);
+        company.observer.replace(List.of(first.key()), List.of(second));
+        awaitKnown(client, "replaced", 1002);
+    }
+
+    private void obeysTheOperator(String name, int port) {
+        String request = "POST /actuator/serviceregistry";
+        Http.send(port, request, Http.JSON, "{\"status\":\"OUT_OF_SERVICE\"}");
+        awaitKnown(modern, name);
+        await().until(
+                        () ->
+                                Http.get(port, "/actuator/serviceregistry")
+                                        .contains("\"overriddenStatus\":\"OUT_OF_SERVICE\""));
+        Http.send(port, request, Http.JSON, "{\"status\":\"CANCEL_OVERRIDE\"}");
+        awaitKnown(modern, name, port);
+    }
+
+    @Test
+    void prometheus(@TempDir Path folder) throws IOException {
+        Instance odd = Instance.of("odd", "odd", "127.0.0.1", 1003);
+        company.observer.register(odd.withMetadata(Map.of("zone", "a<b", "1 odd/key", "x")));
+        Path config =
+                Files.writeString(
+                        folder.resolve("prometheus.yml"),
+                        """
+                        scrape_configs:
+                          - job_name: eureka
+                            eureka_sd_configs:
+                              - server: http://127.0.0.1:%d/eureka
+                                refresh_interval: 1s
+                        """
+                                .formatted(agent.port()));
+        int port = freePort();
+        List<String> command =
+                List.of(
+                        "prometheus",
+                        "--config.file=" + config,
+                        "--storage.tsdb.path=" + folder.resolve("data"),
+                        "--web.listen-address=127.0.0.1:" + port);
+        try (Child prometheus = Child.start("prometheus", command)) {
+            await().untilAsserted(
+                            () ->
+                                    assertThat(Http.get(port, "/api/v1/targets"))
+                                            .contains(
+                                                    "\"__address__\":\"127.0.0.1:" + modern + "\"")
+                                            .contains("\"__meta_eureka_app_name\":\"MODERN\"")
+                                            .contains(
+                                                    "\"__meta_eureka_app_instance_status\":\"UP\"")
+                                            .contains("_instance_metadata_zone\":\"a"));
+            assertThat(prometheus.output().lines())
+                    .noneMatch(it -> it.contains("discovery=eureka"));
+        }
+    }
+
+    @Tag("clients")
+    @Test
+    void anApplicationWithBothClientsIsListedOnceAndDoesNotReturnWhileItStops() {
+        int port = freePort();
+        List<String> settings = new ArrayList<>(Company.eurekaClient(agent.port()));
+        settings.add("logging.level.com.netflix=info");
+        List<String> arguments = company.withStarter("both", port, settings);
+        Child both =
+                company.add(
+                        Child.java("both", Company.CLASS_PATH, OldApplication.class, arguments));
+        awaitKnown(port, "modern", modern);
+        await().until(() -> Http.get(port, "/actuator/serviceregistry").contains("UP"));
+        await().until(
+                        () ->
+                                company.observer.catalog().all("both").stream()
+                                        .map(it -> it.isUp() && !it.isHeld())
+                                        .toList(),
+                        List.of(true)::equals);
+        awaitKnown(port, "both", port);
+        assertThat(Http.get(port, "/call/modern")).isEqualTo("hello");
+
+        List<Integer> held = new CopyOnWriteArrayList<>();
+        company.add(
+                company.observer.watch(
+                        catalog ->
+                                held.add(
+                                        (int)
+                                                catalog.all("both").stream()
+                                                        .filter(it -> it.isHeld())
+                                                        .count())));
+        both.stop();
+        await().until(() -> company.observer.catalog().all("both").isEmpty());
+        assertThat(held).containsOnly(0);
+        assertThat(both.output()).contains("registration status: 204", "deregister  status: 200");
+        assertThat(complaints(both)).isEmpty();
+    }
+}

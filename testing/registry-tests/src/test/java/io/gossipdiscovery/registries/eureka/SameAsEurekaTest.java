@@ -1,0 +1,188 @@
+package io.gossipdiscovery.registries.eureka;
+
+import static io.gossipdiscovery.registries.eureka.Company.await;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonParser;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.w3c.dom.Element;
+import org.w3c.dom.Node;
+import org.xml.sax.InputSource;
+
+import java.io.StringReader;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+import javax.xml.parsers.DocumentBuilderFactory;
+
+/** Sends the same requests to a real Eureka server and to a bridge, and compares each field. */
+class SameAsEurekaTest {
+    private static final String PLAIN =
+            """
+            {"instance": {"instanceId": "i:1", "app": "ORDERS", "hostName": "Shop.example", "ipAddr": "10.0.0.1",
+            "status": "UP", "port": {"$": 8080, "@enabled": "true"}, "securePort": {"$": 443, "@enabled": "false"},
+            "dataCenterInfo": {"@class": "com.netflix.appinfo.InstanceInfo$DefaultDataCenterInfo", "name": "MyOwn"},
+            "leaseInfo": {"renewalIntervalInSecs": 30, "durationInSecs": 900},
+            "metadata": {"management.port": "8081", "a_b": "<ü>", "a/b": "1"},
+            "homePageUrl": "http://Shop.example:8080/", "statusPageUrl": "http://Shop.example:8081/x/info",
+            "healthCheckUrl": "http://Shop.example:8081/x/health", "vipAddress": "myOrders,second",
+            "secureVipAddress": "safe", "lastDirtyTimestamp": "1000"}}""";
+
+    private static final String AMAZON =
+            """
+            {"instance": {"instanceId": "i-2", "app": "stock", "appGroupName": "shop", "hostName": "h", "ipAddr": "10.0.0.2",
+            "status": "STARTING", "port": {"$": 80, "@enabled": false}, "securePort": {"$": "8443", "@enabled": true},
+            "dataCenterInfo": {"@class": "com.netflix.appinfo.AmazonInfo", "name": "Amazon",
+                               "metadata": {"instance-id": "i-2", "availability-zone": "eu-west-1a"}},
+            "leaseInfo": {"durationInSecs": 900}, "secureHealthCheckUrl": "https://h:8443/up", "lastDirtyTimestamp": "1000"}}""";
+
+    private static final String ONE = "apps/ORDERS/i:1";
+
+    private final Company company = new Company();
+    private final int eureka = Company.freePort();
+    private final int bridge = company.firstBridge(0).port();
+
+    @AfterEach
+    void close() {
+        company.close();
+    }
+
+    @Test
+    void eachAnswerHasTheSameStatusFieldsTypesAndValues() {
+        company.eurekaServer(eureka);
+        both("PUT " + ONE, "", 404);
+        both("POST apps/ORDERS", PLAIN, 204);
+        sameDocument("apps/");
+        both("POST apps/STOCK", AMAZON, 204);
+        both("POST apps/STOCK", PLAIN, 400);
+        for (String path :
+                List.of(
+                        "apps",
+                        "apps/ORDERS",
+                        "apps/stock",
+                        ONE,
+                        "instances/i-2",
+                        "vips/second",
+                        "svips/safe",
+                        "vips/none")) {
+            sameDocument(path);
+        }
+        List.of("apps/NONE", "apps/ORDERS/none", "instances/none")
+                .forEach(it -> both("GET " + it, "", 404));
+
+        both("PUT " + ONE + "?status=UP&lastDirtyTimestamp=1000", "", 200);
+        both("PUT " + ONE + "?status=UP&lastDirtyTimestamp=999", "", 200);
+        both("PUT " + ONE + "?status=UP&lastDirtyTimestamp=1001", "", 404);
+        change("PUT " + ONE + "/status?value=OUT_OF_SERVICE", "", 200);
+        change("PUT " + ONE + "?status=UP&lastDirtyTimestamp=1000", "", 200);
+        change("POST apps/ORDERS", PLAIN.replace("\"UP\"", "\"DOWN\""), 204);
+        change("POST apps/ORDERS", PLAIN, 204);
+        change("DELETE " + ONE + "/status", "", 200);
+        change("PUT " + ONE, "", 404);
+        change("POST apps/ORDERS", PLAIN, 204);
+        change("PUT " + ONE + "/status?value=DOWN", "", 200);
+        change("DELETE " + ONE + "/status?value=UP", "", 200);
+        change("PUT " + ONE + "/metadata?management.port=9&colour=dark%20red", "", 200);
+        both("PUT apps/ORDERS/none/status?value=UP", "", 404);
+        both("DELETE " + ONE, "", 200);
+        both("DELETE " + ONE, "", 404);
+        sameDocument("apps");
+    }
+
+    private void both(String request, String body, int status) {
+        for (int port : List.of(eureka, bridge)) {
+            Http answer = Http.send(port, request.replace(" ", " /eureka/"), Http.JSON, body);
+            assertThat(answer.status())
+                    .as("%s at the bridge: %s", request, port == bridge)
+                    .isEqualTo(status);
+        }
+    }
+
+    private void change(String request, String body, int status) {
+        both(request, body, status);
+        sameDocument(
+                "apps/ORDERS"); // in the XML of one instance, Eureka says DOWN for OUT_OF_SERVICE
+    }
+
+    private void sameDocument(String path) {
+        for (String type : List.of(Http.JSON, "application/xml")) {
+            await().atMost(Duration.ofSeconds(60))
+                    .untilAsserted(
+                            () ->
+                                    assertThat(fields(bridge, path, type))
+                                            .as(path)
+                                            .isEqualTo(fields(eureka, path, type)));
+        }
+    }
+
+    /** Returns each value by its path, without those that a bridge does not know or need. */
+    private static Map<String, String> fields(int port, String path, String type) throws Exception {
+        String body = Http.send(port, "GET /eureka/" + path, type, "").body();
+        Map<String, String> fields = new TreeMap<>();
+        if (type.equals(Http.JSON)) {
+            collect("", JsonParser.parseString(body), fields);
+        } else {
+            InputSource source = new InputSource(new StringReader(body));
+            collect(
+                    "",
+                    DocumentBuilderFactory.newDefaultInstance()
+                            .newDocumentBuilder()
+                            .parse(source)
+                            .getDocumentElement(),
+                    fields);
+        }
+        // Of these, only the type counts: a number, or a text in quotes.
+        fields.replaceAll(
+                (name, value) ->
+                        name.matches(".*(Timestamp|versions__delta|actionType)")
+                                        && !name.endsWith("DirtyTimestamp")
+                                ? value.replaceAll("[^\"]+", "any")
+                                : value);
+        fields.keySet().removeIf(name -> name.endsWith("/metadata/@class")); // Java's empty map
+        return fields;
+    }
+
+    /** Names an element of a list by its application, because the order may differ. */
+    private static void collect(String path, JsonElement json, Map<String, String> fields) {
+        if (json.isJsonObject()) {
+            json.getAsJsonObject()
+                    .entrySet()
+                    .forEach(it -> collect(path + "/" + it.getKey(), it.getValue(), fields));
+        } else if (json.isJsonArray()) {
+            fields.put(path, "list of " + json.getAsJsonArray().size());
+            json.getAsJsonArray()
+                    .forEach(
+                            it ->
+                                    collect(
+                                            path + "[" + it.getAsJsonObject().get("name") + "]",
+                                            it,
+                                            fields));
+        } else {
+            fields.put(path, json.toString());
+        }
+    }
+
+    private static void collect(String parent, Node xml, Map<String, String> fields) {
+        String path = parent + "/" + xml.getNodeName();
+        if (xml instanceof Element element && element.getTagName().equals("application")) {
+            path += "[" + element.getElementsByTagName("name").item(0).getTextContent() + "]";
+        }
+        for (int i = 0; i < xml.getAttributes().getLength(); i++) {
+            Node attribute = xml.getAttributes().item(i);
+            fields.put(path + "/@" + attribute.getNodeName(), attribute.getNodeValue());
+        }
+        for (Node child = xml.getFirstChild(); child != null; child = child.getNextSibling()) {
+            if (child.getNodeType() == Node.ELEMENT_NODE) {
+                collect(path, child, fields);
+            } else if (!child.getNodeValue().isBlank()) {
+                fields.put(path, child.getNodeValue());
+            }
+        }
+    }
+}
