@@ -49,7 +49,8 @@ class ConsulFuzzTest {
     @MethodSource("samples")
     @FuzzTest
     void anyUrlIsAnsweredOrRefused(byte[] url) {
-        Response response = answer(new String(url, StandardCharsets.ISO_8859_1).replace("@", INDEX));
+        Response response =
+                answer(new String(url, StandardCharsets.ISO_8859_1).replace("@", INDEX));
 
         String body = new String(response.body(), StandardCharsets.UTF_8);
         if (response.status() == 200) {
@@ -62,7 +63,11 @@ class ConsulFuzzTest {
 
     private static Response answer(String url) {
         // These characters end the URL in a request, and Netty refuses them here.
-        HttpRequest head = new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, "/v1/" + url.replaceAll("[\\x00-\\x20]", "+"));
+        HttpRequest head =
+                new DefaultHttpRequest(
+                        HttpVersion.HTTP_1_1,
+                        HttpMethod.GET,
+                        "/v1/" + url.replaceAll("[\\x00-\\x20]", "+"));
         try {
             CompletableFuture<Response> answer = API.handle(Request.of(head, SERVICES.channel));
             SERVICES.channel.advanceTimeBy(10, TimeUnit.MINUTES);

@@ -38,7 +38,9 @@ class DnsFuzzTest {
 
     private static byte[] query(String name, int type) {
         Message query = new Message(1);
-        query.addRecord(Record.newRecord(Name.fromConstantString(name + ".consul."), type, DClass.IN), Section.QUESTION);
+        query.addRecord(
+                Record.newRecord(Name.fromConstantString(name + ".consul."), type, DClass.IN),
+                Section.QUESTION);
         if (type == Type.SRV) {
             query.addRecord(new OPTRecord(4096, 0, 0), Section.ADDITIONAL);
         }

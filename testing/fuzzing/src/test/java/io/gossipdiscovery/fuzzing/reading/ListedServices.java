@@ -19,8 +19,10 @@ import java.util.concurrent.TimeUnit;
 final class ListedServices implements AutoCloseable {
     final EmbeddedChannel channel = new EmbeddedChannel();
     private final GossipDiscovery node =
-            GossipDiscovery.start(GossipConfig.local().cluster("fuzz-" + UUID.randomUUID()).bind("127.0.0.1", 0));
-    final BridgeContext context = new BridgeContext(node, BridgeConfig.create(), channel.eventLoop(), new Counters());
+            GossipDiscovery.start(
+                    GossipConfig.local().cluster("fuzz-" + UUID.randomUUID()).bind("127.0.0.1", 0));
+    final BridgeContext context =
+            new BridgeContext(node, BridgeConfig.create(), channel.eventLoop(), new Counters());
 
     ListedServices() {
         List<Instance> all = new ArrayList<>();

@@ -110,13 +110,26 @@ class ConsulClientsTest {
             Files.writeString(directory.resolve("traefik.yml"), configuration);
             return new Program(directory, "traefik", "--configfile=traefik.yml");
         }
-        Program.run(directory, "npm", "install", "--prefer-offline", "--ignore-scripts", "--no-audit", "--prefix=.", "consul@2.0.1");
+        Program.run(
+                directory,
+                "npm",
+                "install",
+                "--prefer-offline",
+                "--ignore-scripts",
+                "--no-audit",
+                "--prefix=.",
+                "consul@2.0.1");
         return new Program(directory, "node", "-e", configuration);
     }
 
     private Program prometheus(String configuration) throws Exception {
         Files.writeString(directory.resolve("prometheus.yml"), configuration);
-        return new Program(directory, "prometheus", "--config.file=prometheus.yml", "--storage.tsdb.path=data", "--web.listen-address=127.0.0.1:" + port);
+        return new Program(
+                directory,
+                "prometheus",
+                "--config.file=prometheus.yml",
+                "--storage.tsdb.path=data",
+                "--web.listen-address=127.0.0.1:" + port);
     }
 
     private Collection<String> hosts(Client client, Program program) throws Exception {
@@ -129,8 +142,17 @@ class ConsulClientsTest {
 
     private List<String> targets() throws Exception {
         return JsonParser.parseString(Shop.send(port, "GET", "/api/v1/targets", "").body())
-                .getAsJsonObject().getAsJsonObject("data").getAsJsonArray("activeTargets").asList().stream()
-                .map(it -> it.getAsJsonObject().getAsJsonObject("labels").get("instance").getAsString())
+                .getAsJsonObject()
+                .getAsJsonObject("data")
+                .getAsJsonArray("activeTargets")
+                .asList()
+                .stream()
+                .map(
+                        it ->
+                                it.getAsJsonObject()
+                                        .getAsJsonObject("labels")
+                                        .get("instance")
+                                        .getAsString())
                 .map(address -> address.replace(":" + shop.port, ""))
                 .toList();
     }
@@ -159,7 +181,8 @@ class ConsulClientsTest {
     void followsABridgeWithALowerIndex(Client client) throws Exception {
         shop.start(shop.serve(FIRST));
         long lower = index(shop);
-        try (Shop later = new Shop(); Relay relay = new Relay(later.port(Api.CONSUL))) {
+        try (Shop later = new Shop();
+                Relay relay = new Relay(later.port(Api.CONSUL))) {
             later.start(shop.serve(SECOND));
             assertThat(index(later)).isGreaterThan(lower);
             try (Program program = start(client, relay.port())) {
@@ -175,7 +198,10 @@ class ConsulClientsTest {
     }
 
     private static long index(Shop shop) throws Exception {
-        return Shop.send(shop.port(Api.CONSUL), "GET", "/v1/health/service/orders", "").headers().firstValueAsLong("X-Consul-Index").orElseThrow();
+        return Shop.send(shop.port(Api.CONSUL), "GET", "/v1/health/service/orders", "")
+                .headers()
+                .firstValueAsLong("X-Consul-Index")
+                .orElseThrow();
     }
 
     @Test
@@ -201,16 +227,33 @@ class ConsulClientsTest {
 
     @Test
     void theTargetsAreThoseOfTheStarter() throws Exception {
-        Map<String, String> actuator = Map.of("management.port", "81", "management.context-path", "/admin/", "management.scheme", "https", "zone", "a", "a-b", "c");
+        Map<String, String> actuator =
+                Map.of(
+                        "management.port",
+                        "81",
+                        "management.context-path",
+                        "/admin/",
+                        "management.scheme",
+                        "https",
+                        "zone",
+                        "a",
+                        "a-b",
+                        "c");
         shop.start(
                 Instance.of("Stock", "web", FIRST, 80).withVersion("2").withMetadata(actuator),
                 Instance.of("stock-grpc", "grpc", FIRST, 90));
         shop.start(
-                Instance.of("cart", "down", "::1", 80).withSecure(true).withStatus(InstanceStatus.DOWN),
+                Instance.of("cart", "down", "::1", 80)
+                        .withSecure(true)
+                        .withStatus(InstanceStatus.DOWN),
                 Instance.of("basket", "same-port", "::1", 80),
                 Instance.of("job", "no-port", FIRST, 0));
         shop.node.held().hold(Instance.of("db", "db", FIRST, 5432), Holding.BESIDE);
-        shop.node.held().hold(Instance.of("old", "old", SECOND, 80).withMetadata(actuator), Holding.ELSEWHERE);
+        shop.node
+                .held()
+                .hold(
+                        Instance.of("old", "old", SECOND, 80).withMetadata(actuator),
+                        Holding.ELSEWHERE);
         GossipDiscovery crashed = shop.start(Instance.of("ledger", "crashed", "127.0.0.1", 70));
         crashed.close();
         await().atMost(Shop.LIMIT).until(() -> shop.node.catalog().all("ledger").isEmpty());
@@ -219,8 +262,12 @@ class ConsulClientsTest {
 
         assertThat(starter.getAsJsonArray()).hasSize(4);
         for (Api api : List.of(Api.CONSUL, Api.PROMETHEUS)) {
-            assertThat(JsonParser.parseString(Shop.send(shop.port(api), "GET", "/prometheus", "").body()).getAsJsonArray())
- .containsExactlyInAnyOrderElementsOf(starter.getAsJsonArray());
+            assertThat(
+                            JsonParser.parseString(
+                                            Shop.send(shop.port(api), "GET", "/prometheus", "")
+                                                    .body())
+                                    .getAsJsonArray())
+                    .containsExactlyInAnyOrderElementsOf(starter.getAsJsonArray());
         }
     }
 }

@@ -47,7 +47,8 @@ class DnsClientsTest {
             """;
 
     /** As in Consul's own guide for HAProxy. */
-    private static final String HAPROXY_BY_UDP = HAPROXY.replace("tcp@", "").replace("65535", "8192");
+    private static final String HAPROXY_BY_UDP =
+            HAPROXY.replace("tcp@", "").replace("65535", "8192");
 
     private static final String NGINX_A =
             """
@@ -78,7 +79,7 @@ class DnsClientsTest {
 
     private static final String NGINX_MAIN =
             """
-            daemon off; pid nginx.pid; error_log stderr warn; events {}
+            user %s; daemon off; pid nginx.pid; error_log stderr warn; events {}
             http { access_log off; client_body_temp_path t; proxy_temp_path t; fastcgi_temp_path t;
             uwsgi_temp_path t; scgi_temp_path t; %s }
             """;
@@ -102,14 +103,17 @@ class DnsClientsTest {
     private Program start(Proxy proxy) throws Exception {
         return switch (proxy) {
             case HAPROXY -> new Program(directory, "haproxy", "-db", "-f", write(HAPROXY));
-            case HAPROXY_BY_UDP -> new Program(directory, "haproxy", "-db", "-f", write(HAPROXY_BY_UDP));
+            case HAPROXY_BY_UDP ->
+                    new Program(directory, "haproxy", "-db", "-f", write(HAPROXY_BY_UDP));
             case NGINX_A -> nginx(NGINX_A, "1.22.0");
             case NGINX_SRV -> nginx(NGINX_SRV, "1.27.3");
         };
     }
 
     private String write(String configuration) throws Exception {
-        return Files.writeString(directory.resolve("proxy.conf"), shop.configure(configuration, port)).toString();
+        return Files.writeString(
+                        directory.resolve("proxy.conf"), shop.configure(configuration, port))
+                .toString();
     }
 
     /** Starts the oldest nginx on the PATH that has at least this version. */
@@ -118,12 +122,22 @@ class DnsClientsTest {
         for (String folder : System.getenv("PATH").split(File.pathSeparator)) {
             Path nginx = Path.of(folder, "nginx").toAbsolutePath();
             if (Files.isExecutable(nginx)) {
-                String version = Program.run(directory, nginx.toString(), "-v").replaceAll("(?s).*nginx/([\\d.]+).*", "$1");
+                String version =
+                        Program.run(directory, nginx.toString(), "-v")
+                                .replaceAll("(?s).*nginx/([\\d.]+).*", "$1");
                 byVersion.put(version, nginx.toString());
             }
         }
         assumeTrue(byVersion.ceilingKey(minimum) != null, "needs the program nginx " + minimum);
-        return new Program(directory, byVersion.ceilingEntry(minimum).getValue(), "-p", directory.toString(), "-e", "stderr", "-c", write(NGINX_MAIN.formatted(configuration)));
+        return new Program(
+                directory,
+                byVersion.ceilingEntry(minimum).getValue(),
+                "-p",
+                directory.toString(),
+                "-e",
+                "stderr",
+                "-c",
+                write(NGINX_MAIN.formatted(System.getProperty("user.name"), configuration)));
     }
 
     @Test
@@ -156,7 +170,8 @@ class DnsClientsTest {
         Set<String> hosts = shop.holdMany();
         try (Program program = start(proxy)) {
             Set<String> called = new HashSet<>();
-            await().atMost(Shop.LIMIT).ignoreExceptions()
+            await().atMost(Shop.LIMIT)
+                    .ignoreExceptions()
                     .untilAsserted(
                             () -> {
                                 called.addAll(Shop.call(port, 400));
@@ -184,9 +199,14 @@ class DnsClientsTest {
     }
 
     private List<String> dig(String... query) throws Exception {
-        List<String> command = new ArrayList<>(List.of("dig", "@127.0.0.1", "-p", "" + shop.port(Api.DNS), "+short"));
+        List<String> command =
+                new ArrayList<>(
+                        List.of("dig", "@127.0.0.1", "-p", "" + shop.port(Api.DNS), "+short"));
         command.addAll(List.of(query));
-        return Program.run(directory, command.toArray(String[]::new)).lines().filter(it -> !it.startsWith(";; Truncated")).toList();
+        return Program.run(directory, command.toArray(String[]::new))
+                .lines()
+                .filter(it -> !it.startsWith(";; Truncated"))
+                .toList();
     }
 
     @Test
@@ -194,7 +214,9 @@ class DnsClientsTest {
         Set<String> hosts = shop.holdMany();
 
         assertThat(dig("orders.service.consul")).containsExactlyInAnyOrderElementsOf(hosts);
-        assertThat(dig("orders.service.consul", "SRV")).hasSize(200).contains("1 1 " + shop.port + " 7f000101.addr.consul.");
+        assertThat(dig("orders.service.consul", "SRV"))
+                .hasSize(200)
+                .contains("1 1 " + shop.port + " 7f000101.addr.consul.");
         assertThat(dig("7f000101.addr.consul")).containsExactly("127.0.1.1");
     }
 

@@ -36,14 +36,38 @@ class SameAsConsulTest {
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
         consul =
-                new Program(directory, "consul", "agent", "-dev", "-bind=127.0.0.1", "-dns-port=-1", "-grpc-port=-1", "-serf-wan-port=-1",
-                        "-http-port=" + PORT, "-server-port=" + Program.freePort(), "-serf-lan-port=" + Program.freePort(), "-hcl=disable_update_check=true");
+                new Program(
+                        directory,
+                        "consul",
+                        "agent",
+                        "-dev",
+                        "-bind=127.0.0.1",
+                        "-dns-port=-1",
+                        "-grpc-port=-1",
+                        "-serf-wan-port=-1",
+                        "-http-port=" + PORT,
+                        "-server-port=" + Program.freePort(),
+                        "-serf-lan-port=" + Program.freePort(),
+                        "-hcl=disable_update_check=true");
         shop = new Shop();
-        shop.start(Instance.of("orders", "a", "127.0.0.2", 80).withVersion("2").withMetadata(Map.of("zone", "eu", "tag.0", "new")));
-        await().atMost(Shop.LIMIT).ignoreExceptions()
-                .until(() -> Shop.send(PORT, "PUT", "/v1/agent/service/register", REGISTRATION).statusCode() == 200);
-        await().atMost(Shop.LIMIT).ignoreExceptions()
-                .until(() -> Shop.send(PORT, "GET", "/v1/health/state/passing", "").body().contains("service:a"));
+        shop.start(
+                Instance.of("orders", "a", "127.0.0.2", 80)
+                        .withVersion("2")
+                        .withMetadata(Map.of("zone", "eu", "tag.0", "new")));
+        await().atMost(Shop.LIMIT)
+                .ignoreExceptions()
+                .until(
+                        () ->
+                                Shop.send(PORT, "PUT", "/v1/agent/service/register", REGISTRATION)
+                                                .statusCode()
+                                        == 200);
+        await().atMost(Shop.LIMIT)
+                .ignoreExceptions()
+                .until(
+                        () ->
+                                Shop.send(PORT, "GET", "/v1/health/state/passing", "")
+                                        .body()
+                                        .contains("service:a"));
     }
 
     @AfterAll
@@ -57,14 +81,32 @@ class SameAsConsulTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "health/service/orders", "health/service/ORDERS?passing&tag=NEW&dc=dc1&stale=&near=_agent",
-        "health/service/orders?tag=old", "health/service/none", "health/service/orders?index=1&wait=1ms",
-        "health/checks/orders", "health/state/any", "health/state/passing", "health/state/critical",
-        "catalog/services", "catalog/service/orders", "catalog/nodes", "catalog/datacenters",
-        "agent/self", "agent/services", "status/leader", "status/peers",
-        "health/service/orders?dc=us", "health/service/orders?passing=x", "health/service/orders?index=x",
-        "health/service/orders?wait=x", "health/service/", "nothing"})
+    @ValueSource(
+            strings = {
+                "health/service/orders",
+                "health/service/ORDERS?passing&tag=NEW&dc=dc1&stale=&near=_agent",
+                "health/service/orders?tag=old",
+                "health/service/none",
+                "health/service/orders?index=1&wait=1ms",
+                "health/checks/orders",
+                "health/state/any",
+                "health/state/passing",
+                "health/state/critical",
+                "catalog/services",
+                "catalog/service/orders",
+                "catalog/nodes",
+                "catalog/datacenters",
+                "agent/self",
+                "agent/services",
+                "status/leader",
+                "status/peers",
+                "health/service/orders?dc=us",
+                "health/service/orders?passing=x",
+                "health/service/orders?index=x",
+                "health/service/orders?wait=x",
+                "health/service/",
+                "nothing"
+            })
     void eachFieldAndHeaderHasConsulsNameAndType(String path) throws Exception {
         HttpResponse<String> theirs = Shop.send(PORT, "GET", "/v1/" + path, "");
         HttpResponse<String> ours = Shop.send(shop.port(Api.CONSUL), "GET", "/v1/" + path, "");
@@ -84,12 +126,20 @@ class SameAsConsulTest {
         Set<String> all = new TreeSet<>();
         if (json.isJsonObject()) {
             all.add(path + " object");
-            json.getAsJsonObject().asMap().forEach((name, it) -> all.addAll(fields(path + "." + name, it)));
+            json.getAsJsonObject()
+                    .asMap()
+                    .forEach((name, it) -> all.addAll(fields(path + "." + name, it)));
         } else if (json.isJsonArray()) {
             all.add(path + " array");
             json.getAsJsonArray().forEach(it -> all.addAll(fields(path + "[]", it)));
         } else {
-            all.add(path + " " + json.toString().replaceAll("^\".*", "text").replaceAll("^\\d+$", "number").replaceAll("true|false", "boolean"));
+            all.add(
+                    path
+                            + " "
+                            + json.toString()
+                                    .replaceAll("^\".*", "text")
+                                    .replaceAll("^\\d+$", "number")
+                                    .replaceAll("true|false", "boolean"));
         }
         return all;
     }
@@ -97,12 +147,15 @@ class SameAsConsulTest {
     /** Returns Consul's headers, except those about its servers and ACLs, which we do not have. */
     private static Set<String> headers(HttpResponse<String> response) {
         Set<String> all = new TreeSet<>();
-        response.headers().map().forEach(
-                (name, values) -> {
-                    if (name.matches("content-type|x-consul-(?!effective|default|query).*")) {
-                        all.add(name + values.toString().replaceAll("\\d+", "number"));
-                    }
-                });
+        response.headers()
+                .map()
+                .forEach(
+                        (name, values) -> {
+                            if (name.matches(
+                                    "content-type|x-consul-(?!effective|default|query).*")) {
+                                all.add(name + values.toString().replaceAll("\\d+", "number"));
+                            }
+                        });
         return all;
     }
 }

@@ -41,12 +41,19 @@ final class Shop implements AutoCloseable {
     static final String FIRST = "127.0.0.2";
     static final String SECOND = "127.0.0.3";
 
-    private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private static final HttpClient HTTP =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-    private final GossipConfig config = GossipConfig.local().cluster("test-" + UUID.randomUUID()).bind("127.0.0.1", 0);
+    private final GossipConfig config =
+            GossipConfig.local().cluster("test-" + UUID.randomUUID()).bind("127.0.0.1", 0);
     final GossipDiscovery node = GossipDiscovery.start(config);
     private final Bridge bridge =
-            Bridge.start(node, BridgeConfig.create().withPort(Api.CONSUL, "0").withPort(Api.DNS, "0").withPort(Api.PROMETHEUS, "0"));
+            Bridge.start(
+                    node,
+                    BridgeConfig.create()
+                            .withPort(Api.CONSUL, "0")
+                            .withPort(Api.DNS, "0")
+                            .withPort(Api.PROMETHEUS, "0"));
     private final List<GossipDiscovery> nodes = new ArrayList<>(List.of(node));
     private final List<HttpServer> servers = new ArrayList<>();
     private final Set<String> hosts = new HashSet<>();
@@ -64,8 +71,21 @@ final class Shop implements AutoCloseable {
 
     /** Returns a configuration of the guide, with the ports of this test in place of the usual. */
     String configure(String text, int proxyPort) {
-        Map<String, Integer> ports = Map.of("8500", port(Api.CONSUL), "8600", port(Api.DNS), "8700", port(Api.PROMETHEUS), "8000", port, "8080", proxyPort);
-        return Pattern.compile("\\b8[05678][08]0\\b").matcher(text).replaceAll(it -> ports.get(it.group()).toString());
+        Map<String, Integer> ports =
+                Map.of(
+                        "8500",
+                        port(Api.CONSUL),
+                        "8600",
+                        port(Api.DNS),
+                        "8700",
+                        port(Api.PROMETHEUS),
+                        "8000",
+                        port,
+                        "8080",
+                        proxyPort);
+        return Pattern.compile("\\b8[05678][08]0\\b")
+                .matcher(text)
+                .replaceAll(it -> ports.get(it.group()).toString());
     }
 
     /** Starts a web server if there is none, and returns its instance. */
@@ -88,12 +108,18 @@ final class Shop implements AutoCloseable {
         }
         // The ids are equal, which must not make a client merge the instances.
         return Instance.of("orders", "orders", host, port)
-                .withMetadata(Map.of("tag.0", "traefik.enable=true", "tag.1", "traefik.http.routers.orders.rule=PathPrefix(`/`)"));
+                .withMetadata(
+                        Map.of(
+                                "tag.0",
+                                "traefik.enable=true",
+                                "tag.1",
+                                "traefik.http.routers.orders.rule=PathPrefix(`/`)"));
     }
 
     /** Starts a node with these instances. */
     GossipDiscovery start(Instance... instances) {
-        GossipDiscovery member = GossipDiscovery.start(config.seeds(node.self().address().toString()));
+        GossipDiscovery member =
+                GossipDiscovery.start(config.seeds(node.self().address().toString()));
         nodes.add(member);
         member.replace(List.of(), List.of(instances));
         await().atMost(LIMIT).until(() -> List.of(instances).stream().allMatch(this::isListed));
@@ -101,7 +127,8 @@ final class Shop implements AutoCloseable {
     }
 
     private boolean isListed(Instance instance) {
-        return node.catalog().all(instance.service()).stream().anyMatch(it -> it.instance().equals(instance));
+        return node.catalog().all(instance.service()).stream()
+                .anyMatch(it -> it.instance().equals(instance));
     }
 
     /** Holds 200 instances, and returns their hosts. */
@@ -128,9 +155,13 @@ final class Shop implements AutoCloseable {
         assertSees(hostsOfClient, "after the stop and the restart", FIRST, SECOND);
     }
 
-    static void assertSees(Callable<Collection<String>> hostsOfClient, String when, String... hosts) {
-        await(when).atMost(LIMIT).ignoreExceptions()
-                .untilAsserted(() -> assertThat(hostsOfClient.call()).containsExactlyInAnyOrder(hosts));
+    static void assertSees(
+            Callable<Collection<String>> hostsOfClient, String when, String... hosts) {
+        await(when)
+                .atMost(LIMIT)
+                .ignoreExceptions()
+                .untilAsserted(
+                        () -> assertThat(hostsOfClient.call()).containsExactlyInAnyOrder(hosts));
     }
 
     /** Calls a proxy, and returns the hosts that have answered and the statuses of failures. */
@@ -138,12 +169,16 @@ final class Shop implements AutoCloseable {
         Set<String> hosts = new HashSet<>();
         for (int i = 0; i < times; i++) {
             HttpResponse<String> answer = send(proxyPort, "GET", "/", "");
-            hosts.add(answer.headers().firstValue("Instance").orElse("status " + answer.statusCode()));
+            hosts.add(
+                    answer.headers()
+                            .firstValue("Instance")
+                            .orElse("status " + answer.statusCode()));
         }
         return hosts;
     }
 
-    static HttpResponse<String> send(int port, String method, String path, String body) throws Exception {
+    static HttpResponse<String> send(int port, String method, String path, String body)
+            throws Exception {
         return HTTP.send(
                 HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
                         .method(method, HttpRequest.BodyPublishers.ofString(body))

@@ -93,7 +93,9 @@ class BlockingQueryTest {
         bridge.send("GET", ORDERS + "?index=" + index);
         CompletableFuture<Response> answer = nextWaiting();
 
-        assertWakes("/v1/health/service/stock", () -> bridge.hold(Instance.of("stock", "a", "127.0.0.2", 81)));
+        assertWakes(
+                "/v1/health/service/stock",
+                () -> bridge.hold(Instance.of("stock", "a", "127.0.0.2", 81)));
 
         assertThat(index(bridge.get(ORDERS))).isEqualTo(index);
         assertThat(index(bridge.get("/v1/health/service/none"))).isEqualTo(unknown);
@@ -109,7 +111,9 @@ class BlockingQueryTest {
     @Test
     void traefikSeesANewAddressOrTagInWhatItWatches() throws Exception {
         assertWakes("/v1/health/state/any", () -> bridge.hold(FIRST.withPort(81)));
-        assertWakes("/v1/health/state/any", () -> bridge.hold(FIRST.withPort(81).withMetadata(Map.of("tag.0", "a"))));
+        assertWakes(
+                "/v1/health/state/any",
+                () -> bridge.hold(FIRST.withPort(81).withMetadata(Map.of("tag.0", "a"))));
         assertWakes("/v1/catalog/services", () -> bridge.hold(FIRST));
     }
 
@@ -157,7 +161,8 @@ class BlockingQueryTest {
 
     @Test
     void fiveThousandQueriesWaitWithoutThreadsAndShareOneAnswer() throws Exception {
-        assumeTrue(Connections.Limits.standard().connections() > 6000, "needs more file descriptors");
+        assumeTrue(
+                Connections.Limits.standard().connections() > 6000, "needs more file descriptors");
         long index = index(bridge.get(ORDERS));
         Set<Thread> before = Thread.getAllStackTraces().keySet();
         List<Socket> sockets = new ArrayList<>();
@@ -177,7 +182,11 @@ class BlockingQueryTest {
             bridge.hold(FIRST.withPort(4711));
 
             for (Socket socket : sockets) {
-                assertThat(new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8)).contains("\"Port\":4711");
+                assertThat(
+                                new String(
+                                        socket.getInputStream().readAllBytes(),
+                                        StandardCharsets.UTF_8))
+                        .contains("\"Port\":4711");
             }
             assertThat(answers).allMatch(it -> it.join() == answers.get(0).join());
         } finally {

@@ -65,41 +65,69 @@ class ConsulApiTest {
 
     @Test
     void anInstanceHasItsTagsInNumericOrderAndTellsSpringThatItIsSecure() {
-        JsonObject service = get("health/service/ORDERS").getAsJsonArray().get(0).getAsJsonObject().getAsJsonObject("Service");
+        JsonObject service =
+                get("health/service/ORDERS")
+                        .getAsJsonArray()
+                        .get(0)
+                        .getAsJsonObject()
+                        .getAsJsonObject("Service");
 
         assertThat(service.get("Tags")).hasToString("[\"x,y\",\"Last\"]");
-        assertThat(service.get("Meta")).isEqualTo(JsonParser.parseString("{version:'1.2',zone:'eu',secure:'true'}"));
+        assertThat(service.get("Meta"))
+                .isEqualTo(JsonParser.parseString("{version:'1.2',zone:'eu',secure:'true'}"));
     }
 
     @Test
     void anInstancePassesIfItGetsCalls() {
-        assertThat(each("health/checks/orders", "Status")).containsExactly("passing", "passing", "critical");
-        assertThat(each("health/state/critical", "Output")).containsExactly("Gets no calls: it is about to stop");
+        assertThat(each("health/checks/orders", "Status"))
+                .containsExactly("passing", "passing", "critical");
+        assertThat(each("health/state/critical", "Output"))
+                .containsExactly("Gets no calls: it is about to stop");
         assertThat(each("health/state/any", "ServiceID")).hasSize(4);
         assertThat(each("health/state/warning", "ServiceID")).isEmpty();
     }
 
     @ParameterizedTest
-    @CsvSource({"'',abc", "passing,ab", "passing=1,ab", "passing=false,abc", "tag=LAST,ab", "tag=last&tag=x%2Cy,a", "tag=eu,''", "tag=,abc"})
+    @CsvSource({
+        "'',abc",
+        "passing,ab",
+        "passing=1,ab",
+        "passing=false,abc",
+        "tag=LAST,ab",
+        "tag=last&tag=x%2Cy,a",
+        "tag=eu,''",
+        "tag=,abc"
+    })
     void parametersChooseInstances(String query, String ids) {
-        assertThat(String.join("", each("health/service/orders?" + query, "Service.ID"))).isEqualTo(ids);
+        assertThat(String.join("", each("health/service/orders?" + query, "Service.ID")))
+                .isEqualTo(ids);
     }
 
     @Test
     void instancesWithOneHostOrOneIdStayApart() {
-        assertThat(each("health/service/orders", "Node.Node")).containsExactly("127.0.0.2-80", "::1-80", "127.0.0.2-81");
+        assertThat(each("health/service/orders", "Node.Node"))
+                .containsExactly("127.0.0.2-80", "::1-80", "127.0.0.2-81");
         assertThat(each("catalog/nodes", "ID")).hasSize(3).doesNotHaveDuplicates();
-        assertThat(each("catalog/service/orders?tag=last", "ServiceAddress")).containsExactly("127.0.0.2", "::1");
+        assertThat(each("catalog/service/orders?tag=last", "ServiceAddress"))
+                .containsExactly("127.0.0.2", "::1");
         assertThat(get("agent/services").getAsJsonObject().keySet()).hasSize(4);
     }
 
     @Test
     void theListOfServicesHasTheTagsOfAllInstances() {
-        assertThat(get("catalog/services")).isEqualTo(JsonParser.parseString("{orders:['Last','last','x,y'],stock:[]}"));
+        assertThat(get("catalog/services"))
+                .isEqualTo(JsonParser.parseString("{orders:['Last','last','x,y'],stock:[]}"));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"stale=&consistent&cached&pretty&token=", "dc=DC1", "near=_agent", "dc=&filter=&near=&ns=&index=&wait=", "index=18446744073709551615"})
+    @ValueSource(
+            strings = {
+                "stale=&consistent&cached&pretty&token=",
+                "dc=DC1",
+                "near=_agent",
+                "dc=&filter=&near=&ns=&index=&wait=",
+                "index=18446744073709551615"
+            })
     void harmlessParametersChangeNothing(String query) {
         assertThat(get("health/service/orders?" + query)).isEqualTo(get("health/service/orders"));
     }
@@ -139,7 +167,11 @@ class ConsulApiTest {
 
     @Test
     void aNamespaceInAHeaderIsRefused() {
-        assertThat(bridge.send("GET", "/v1/catalog/services", "X-Consul-Namespace", "a").join().statusCode()).isEqualTo(400);
+        assertThat(
+                        bridge.send("GET", "/v1/catalog/services", "X-Consul-Namespace", "a")
+                                .join()
+                                .statusCode())
+                .isEqualTo(400);
     }
 
     @Test
@@ -154,7 +186,13 @@ class ConsulApiTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2s,PT2S", "120000ms,PT2M", "1m30.5s,PT90.5S", "0s,PT5M", "999999999999999999h,PT10M"})
+    @CsvSource({
+        "2s,PT2S",
+        "120000ms,PT2M",
+        "1m30.5s,PT90.5S",
+        "0s,PT5M",
+        "999999999999999999h,PT10M"
+    })
     void theWaitIsWrittenAsInGo(String text, Duration expected) {
         assertThat(Query.maxWait(text)).isEqualTo(expected);
     }

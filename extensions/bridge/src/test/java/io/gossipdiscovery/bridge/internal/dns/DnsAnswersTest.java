@@ -43,7 +43,10 @@ class DnsAnswersTest {
                 Instance.of("orders", "c", "127.0.0.3", 80).withStatus(InstanceStatus.DOWN),
                 Instance.of("six.shop", "a", "::1", 80),
                 Instance.of("named", "a", "localhost", 80));
-        bridge.hold(IntStream.range(0, 200).mapToObj(i -> Instance.of("many", "i" + i, "127.0.1." + i, 80)).toArray(Instance[]::new));
+        bridge.hold(
+                IntStream.range(0, 200)
+                        .mapToObj(i -> Instance.of("many", "i" + i, "127.0.1." + i, 80))
+                        .toArray(Instance[]::new));
     }
 
     @AfterAll
@@ -53,7 +56,8 @@ class DnsAnswersTest {
     }
 
     static Message query(String name, int type) {
-        return Message.newQuery(Record.newRecord(Name.fromConstantString(name + "."), type, DClass.IN));
+        return Message.newQuery(
+                Record.newRecord(Name.fromConstantString(name + "."), type, DClass.IN));
     }
 
     private static Message ask(Message query) throws IOException {
@@ -94,7 +98,8 @@ class DnsAnswersTest {
         "example.com, A, REFUSED, ''",
         "consul, AXFR, REFUSED, ''"
     })
-    void theNamesAreThoseOfConsul(String name, String type, String code, String records) throws IOException {
+    void theNamesAreThoseOfConsul(String name, String type, String code, String records)
+            throws IOException {
         Message answer = ask(query(name, Type.value(type)));
 
         assertThat(Rcode.string(answer.getRcode())).isEqualTo(code);
@@ -102,7 +107,8 @@ class DnsAnswersTest {
         boolean isOurs = !code.equals("REFUSED");
         assertThat(answer.getHeader().getFlag(Flags.AA)).isEqualTo(isOurs);
         assertThat(answer.getHeader().getFlag(Flags.RA)).isFalse();
-        assertThat(answer.getSection(Section.AUTHORITY)).hasSize(isOurs && records.isEmpty() ? 1 : 0);
+        assertThat(answer.getSection(Section.AUTHORITY))
+                .hasSize(isOurs && records.isEmpty() ? 1 : 0);
     }
 
     @Test
@@ -110,13 +116,21 @@ class DnsAnswersTest {
         Message answer = ask(query("OrDeRs.SERVICE.cOnSuL", Type.SRV));
 
         assertThat(answer.getQuestion().getName()).hasToString("OrDeRs.SERVICE.cOnSuL.");
-        assertThat(answer.getSection(Section.ANSWER).get(0).getName()).hasToString("OrDeRs.SERVICE.cOnSuL.");
+        assertThat(answer.getSection(Section.ANSWER).get(0).getName())
+                .hasToString("OrDeRs.SERVICE.cOnSuL.");
         assertThat(data(answer, Section.ADDITIONAL)).containsExactly("127.0.0.2");
     }
 
     @ParameterizedTest
-    @CsvSource({"UDP,0,512,11", "UDP,100,512,11", "UDP,65535,1232,29", "UDP_ON_LOOPBACK,65535,8192,200", "TCP,512,65535,200"})
-    void anAnswerHasAsManyRecordsAsFit(Transport transport, int offered, int maxBytes, int records) throws IOException {
+    @CsvSource({
+        "UDP,0,512,11",
+        "UDP,100,512,11",
+        "UDP,65535,1232,29",
+        "UDP_ON_LOOPBACK,65535,8192,200",
+        "TCP,512,65535,200"
+    })
+    void anAnswerHasAsManyRecordsAsFit(Transport transport, int offered, int maxBytes, int records)
+            throws IOException {
         Message query = query("many.service.consul", Type.SRV);
         if (offered > 0) {
             query.addRecord(new OPTRecord(offered, 0, 0), Section.ADDITIONAL);
@@ -134,7 +148,9 @@ class DnsAnswersTest {
     void aCutAnswerHasOtherInstancesEachTime() throws IOException {
         Message query = query("many.service.consul", Type.A);
 
-        assertThat(data(ask(query), Section.ANSWER)).hasSize(29).isNotEqualTo(data(ask(query), Section.ANSWER));
+        assertThat(data(ask(query), Section.ANSWER))
+                .hasSize(29)
+                .isNotEqualTo(data(ask(query), Section.ANSWER));
     }
 
     @Test
@@ -142,7 +158,8 @@ class DnsAnswersTest {
         Message query = query("named.service.consul", Type.A);
         assertThat(ask(query).getRcode()).isEqualTo(Rcode.SERVFAIL);
 
-        HostAddressesTest.await(() -> (answers.answer(query.toWire(), Transport.UDP)[3] & 15) == Rcode.NOERROR);
+        HostAddressesTest.await(
+                () -> (answers.answer(query.toWire(), Transport.UDP)[3] & 15) == Rcode.NOERROR);
 
         assertThat(data(ask(query), Section.ANSWER)).containsExactly("127.0.0.1");
     }
@@ -151,7 +168,8 @@ class DnsAnswersTest {
     void aBridgeThatIsNotReadyDeniesNoName() throws IOException {
         bridge.isReady.set(false);
         try {
-            assertThat(ask(query("none.service.consul", Type.A)).getRcode()).isEqualTo(Rcode.SERVFAIL);
+            assertThat(ask(query("none.service.consul", Type.A)).getRcode())
+                    .isEqualTo(Rcode.SERVFAIL);
         } finally {
             bridge.isReady.set(true);
         }

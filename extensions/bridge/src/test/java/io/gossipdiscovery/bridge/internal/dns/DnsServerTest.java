@@ -25,18 +25,25 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 class DnsServerTest {
-    private static final byte[] QUERY = DnsAnswersTest.query("orders.service.consul", Type.SRV).toWire();
-    private static final byte[] FRAME = ByteBuffer.allocate(2 + QUERY.length).putShort((short) QUERY.length).put(QUERY).array();
+    private static final byte[] QUERY =
+            DnsAnswersTest.query("orders.service.consul", Type.SRV).toWire();
+    private static final byte[] FRAME =
+            ByteBuffer.allocate(2 + QUERY.length).putShort((short) QUERY.length).put(QUERY).array();
 
     private final ServedNode bridge = new ServedNode();
     private InetSocketAddress address;
 
     private void start(Limits limits) {
-        address = new DnsServer(bridge.context, new DnsAnswers(bridge.context, () -> true), limits).listen(ServedNode.ANY_PORT);
+        address =
+                new DnsServer(bridge.context, new DnsAnswers(bridge.context, () -> true), limits)
+                        .listen(ServedNode.ANY_PORT);
     }
 
     private void holdMany() {
-        bridge.hold(IntStream.range(0, 200).mapToObj(i -> Instance.of("orders", "i" + i, "127.0.1." + i, 80)).toArray(Instance[]::new));
+        bridge.hold(
+                IntStream.range(0, 200)
+                        .mapToObj(i -> Instance.of("orders", "i" + i, "127.0.1." + i, 80))
+                        .toArray(Instance[]::new));
     }
 
     @AfterEach
@@ -60,7 +67,9 @@ class DnsServerTest {
     void udpAndTcpShareAPortAndOutliveBadInput() throws IOException {
         holdMany();
         start(Limits.STANDARD);
-        try (DatagramSocket udp = new DatagramSocket(); Socket bad = connect(); Socket tcp = connect()) {
+        try (DatagramSocket udp = new DatagramSocket();
+                Socket bad = connect();
+                Socket tcp = connect()) {
             bad.getOutputStream().write(new byte[] {0, 1, 0});
             assertThat(bad.getInputStream().read()).isEqualTo(-1);
             udp.setSoTimeout(20_000);
@@ -69,7 +78,10 @@ class DnsServerTest {
             DatagramPacket answer = new DatagramPacket(new byte[9000], 9000);
             udp.receive(answer);
 
-            assertThat(new Message(Arrays.copyOf(answer.getData(), answer.getLength())).getSection(Section.ANSWER)).hasSize(11);
+            assertThat(
+                            new Message(Arrays.copyOf(answer.getData(), answer.getLength()))
+                                    .getSection(Section.ANSWER))
+                    .hasSize(11);
             assertThat(ask(tcp).getSection(Section.ANSWER)).hasSize(200);
             assertThat(ask(tcp).getSection(Section.ADDITIONAL)).hasSize(200);
             assertThat(bridge.count("dns.invalid")).isEqualTo(2);
@@ -79,7 +91,8 @@ class DnsServerTest {
     @Test
     void atTheLimitTheConnectionWithTheOldestQueryIsClosed() throws IOException {
         start(new Limits(2, 1 << 20, Duration.ofHours(1)));
-        try (Socket first = connect(); Socket second = connect()) {
+        try (Socket first = connect();
+                Socket second = connect()) {
             ask(second);
             ask(first);
             try (Socket third = connect()) {
@@ -104,7 +117,8 @@ class DnsServerTest {
     void aClientThatReadsNoAnswersIsClosed() throws IOException {
         holdMany();
         start(new Limits(2, 100_000, Duration.ofHours(1)));
-        try (Socket socket = connect(); Socket other = connect()) {
+        try (Socket socket = connect();
+                Socket other = connect()) {
             assertThatIOException()
                     .isThrownBy(
                             () -> {

@@ -24,7 +24,11 @@ class PrometheusTargetsTest {
 
     @BeforeEach
     void start() {
-        bridge.serve(new PrometheusTargets(bridge.node, bridge.isReady::get, any -> CompletableFuture.completedFuture(Response.empty(204))));
+        bridge.serve(
+                new PrometheusTargets(
+                        bridge.node,
+                        bridge.isReady::get,
+                        any -> CompletableFuture.completedFuture(Response.empty(204))));
     }
 
     @AfterEach
@@ -36,10 +40,14 @@ class PrometheusTargetsTest {
     void aHeldInstanceIsATargetOnlyIfItNamesThePortOfItsMetrics() {
         bridge.hold(
                 Instance.of("db", "db", "127.0.0.2", 5432),
-                Instance.of("old", "a", "::1", 80).withStatus(InstanceStatus.DOWN).withMetadata(Map.of("management.port", "81")));
+                Instance.of("old", "a", "::1", 80)
+                        .withStatus(InstanceStatus.DOWN)
+                        .withMetadata(Map.of("management.port", "81")));
 
         assertThat(JsonParser.parseString(bridge.get("/prometheus").body()))
-                .isEqualTo(JsonParser.parseString("""
+                .isEqualTo(
+                        JsonParser.parseString(
+                                """
                         [{targets: ['[::1]:81'], labels: {__scheme__: http, service: old,
                           __meta_gossip_service: old, __meta_gossip_id: a, __meta_gossip_version: '',
                           __meta_gossip_zone: '', __meta_gossip_status: DOWN,
@@ -48,18 +56,26 @@ class PrometheusTargetsTest {
 
     @Test
     void aCrashedInstanceStaysForAWhileIfAnotherOneRuns() {
-        try (GossipDiscovery other = GossipDiscovery.start(bridge.node.config().seeds(bridge.node.self().address().toString()))) {
+        try (GossipDiscovery other =
+                GossipDiscovery.start(
+                        bridge.node.config().seeds(bridge.node.self().address().toString()))) {
             other.register(Instance.of("orders", "a", "127.0.0.1", 80));
             bridge.await(() -> bridge.node.catalog().all("orders").size() == 1);
         }
         bridge.await(() -> bridge.node.catalog().all("orders").isEmpty());
         Instant later = Instant.now().plus(Duration.ofMinutes(16));
-        assertThat(MonitoredInstance.list(bridge.node, later)).extracting(MonitoredInstance::status).containsExactly("DEAD");
+        assertThat(MonitoredInstance.list(bridge.node, later))
+                .extracting(MonitoredInstance::status)
+                .containsExactly("DEAD");
 
         bridge.hold(Instance.of("orders", "b", "127.0.0.1", 81));
 
-        assertThat(MonitoredInstance.list(bridge.node, Instant.now())).extracting(MonitoredInstance::status).containsExactly("UP", "DEAD");
-        assertThat(MonitoredInstance.list(bridge.node, later)).extracting(MonitoredInstance::status).containsExactly("UP");
+        assertThat(MonitoredInstance.list(bridge.node, Instant.now()))
+                .extracting(MonitoredInstance::status)
+                .containsExactly("UP", "DEAD");
+        assertThat(MonitoredInstance.list(bridge.node, later))
+                .extracting(MonitoredInstance::status)
+                .containsExactly("UP");
     }
 
     @Test

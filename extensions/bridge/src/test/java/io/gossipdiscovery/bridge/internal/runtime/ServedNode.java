@@ -27,34 +27,46 @@ import java.util.function.BooleanSupplier;
 
 /** A real node and an event loop, for a test of one part of a bridge. */
 public final class ServedNode implements AutoCloseable {
-    public static final InetSocketAddress ANY_PORT = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-    private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    public static final InetSocketAddress ANY_PORT =
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+    private static final HttpClient HTTP =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     public final GossipDiscovery node =
-            GossipDiscovery.start(GossipConfig.local().cluster("test-" + UUID.randomUUID()).bind("127.0.0.1", 0));
+            GossipDiscovery.start(
+                    GossipConfig.local().cluster("test-" + UUID.randomUUID()).bind("127.0.0.1", 0));
     public final AtomicBoolean isReady = new AtomicBoolean(true);
 
     @SuppressWarnings("deprecation") // Netty 4.1 lacks the replacement
     private final EventLoopGroup thread = new io.netty.channel.nio.NioEventLoopGroup(1);
 
-    public final BridgeContext context = new BridgeContext(node, BridgeConfig.create(), thread.next(), new Counters());
+    public final BridgeContext context =
+            new BridgeContext(node, BridgeConfig.create(), thread.next(), new Counters());
     private InetSocketAddress http;
 
     public InetSocketAddress serve(Handler handler) {
         Connections all = new Connections(Connections.Limits.standard());
-        http = Ports.listen(Api.CONSUL, ANY_PORT, context.loop(),
-                it -> new HttpConnection(it, handler, Gate.OPEN, all, context.counters()).start());
+        http =
+                Ports.listen(
+                        Api.CONSUL,
+                        ANY_PORT,
+                        context.loop(),
+                        it ->
+                                new HttpConnection(it, handler, Gate.OPEN, all, context.counters())
+                                        .start());
         return http;
     }
 
-    public CompletableFuture<HttpResponse<String>> send(String method, String path, String... headers) {
+    public CompletableFuture<HttpResponse<String>> send(
+            String method, String path, String... headers) {
         HttpRequest.Builder request =
                 HttpRequest.newBuilder(URI.create("http://" + Ports.text(http) + path))
                         .method(method, HttpRequest.BodyPublishers.noBody());
         if (headers.length > 0) {
             request.headers(headers);
         }
-        return HTTP.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString()).orTimeout(30, TimeUnit.SECONDS);
+        return HTTP.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString())
+                .orTimeout(30, TimeUnit.SECONDS);
     }
 
     public HttpResponse<String> get(String path) {
@@ -67,7 +79,10 @@ public final class ServedNode implements AutoCloseable {
             node.held().hold(instance, Holding.ELSEWHERE);
         }
         for (Instance instance : instances) {
-            await(() -> node.catalog().all(instance.service()).stream().anyMatch(it -> it.instance().equals(instance)));
+            await(
+                    () ->
+                            node.catalog().all(instance.service()).stream()
+                                    .anyMatch(it -> it.instance().equals(instance)));
         }
     }
 
