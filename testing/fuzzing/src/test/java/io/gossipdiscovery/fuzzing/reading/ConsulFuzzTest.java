@@ -62,12 +62,12 @@ class ConsulFuzzTest {
     }
 
     private static Response answer(String url) {
-        // These characters end the URL in a request, and Netty refuses them here.
+        // Netty refuses a URL with these characters before the bridge sees it.
         HttpRequest head =
                 new DefaultHttpRequest(
                         HttpVersion.HTTP_1_1,
                         HttpMethod.GET,
-                        "/v1/" + url.replaceAll("[\\x00-\\x20]", "+"));
+                        "/v1/" + url.replaceAll("[\\p{Cntrl} ]", "+"));
         try {
             CompletableFuture<Response> answer = API.handle(Request.of(head, SERVICES.channel));
             SERVICES.channel.advanceTimeBy(10, TimeUnit.MINUTES);
