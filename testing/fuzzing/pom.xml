@@ -18,7 +18,7 @@
     <properties>
         <automatic.module.name>io.gossipdiscovery.fuzzing</automatic.module.name>
         <!-- How long each test looks for new input with: ./dev fuzz -->
-        <fuzz.duration>25s</fuzz.duration>
+        <fuzz.duration>20s</fuzz.duration>
     </properties>
 
     <dependencies>

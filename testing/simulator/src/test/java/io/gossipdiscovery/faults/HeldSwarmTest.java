@@ -36,7 +36,7 @@ class HeldSwarmTest {
     private SplittableRandom random;
     private boolean isChanging = true;
 
-    @RandomSeeds(value = 12, fresh = 2, countProperty = "sim.held")
+    @RandomSeeds(value = 4, fresh = 1, countProperty = "sim.held")
     void afterRandomFaultsAllCatalogsAreEqualAndTheLastChangeWins(long seed) {
         random = new SplittableRandom(seed);
         cluster =

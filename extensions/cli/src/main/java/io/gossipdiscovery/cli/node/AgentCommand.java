@@ -106,7 +106,7 @@ public final class AgentCommand implements Callable<Integer> {
             paramLabel = "URL",
             split = ",",
             description =
-                    "Read this Eureka server once. If the URL has a password, set "
+                    "Copy this Eureka server while it answers. If the URL has a password, set "
                             + COPY_FROM_VARIABLE
                             + " instead")
     private List<String> copyFrom = List.of();

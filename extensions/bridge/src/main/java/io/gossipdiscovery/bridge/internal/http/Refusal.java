@@ -13,7 +13,9 @@ public final class Refusal extends RuntimeException {
 
     /** Returns the answer of a bridge that does not know the services yet. */
     public static Refusal notReady() {
-        return new Refusal(503, "This bridge has just started and does not know the services yet.");
+        return new Refusal(
+                503,
+                "This bridge does not know the services yet. It has just started, or finds no other node.");
     }
 
     public Response response() {

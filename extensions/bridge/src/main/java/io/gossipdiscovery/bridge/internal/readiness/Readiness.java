@@ -10,20 +10,28 @@ import java.time.Duration;
  * @param lacksPeers whether the node has seeds, and does not know the cluster behind them
  * @param servesEureka whether clients register at this bridge
  * @param knowsClients whether it has them from an old server, or from a bridge that is ready
+ * @param isEmpty whether the catalog has no service
  */
 record Readiness(
-        boolean isJoining, boolean lacksPeers, boolean servesEureka, boolean knowsClients) {
+        boolean isJoining,
+        boolean lacksPeers,
+        boolean servesEureka,
+        boolean knowsClients,
+        boolean isEmpty) {
 
     /** Time in which each client sends a heartbeat, is told to register again, and does so. */
     static final Duration MAX_WAIT = Duration.ofSeconds(40);
 
     boolean isReady(Duration age) {
         boolean isComplete = !isJoining && !lacksPeers && (!servesEureka || knowsClients);
-        return isComplete || age.compareTo(MAX_WAIT) >= 0;
+        return isComplete || age.compareTo(MAX_WAIT) >= 0 && !(lacksPeers && isEmpty);
     }
 
     /** Says why the bridge is not ready, and for how long. */
     String explain(Duration age) {
+        if (lacksPeers && isEmpty) {
+            return "This bridge has not found another node yet, and knows no service. If that lasts, see its log.";
+        }
         String reason =
                 isJoining || lacksPeers
                         ? "looks for other nodes"

@@ -126,7 +126,12 @@ public final class Startup {
         boolean lacksPeers =
                 live.size() > 1 ? !live.stream().allMatch(Member::isVisible) : hasOtherSeeds();
         boolean servesEureka = context.config().ports().containsKey(Api.EUREKA);
-        return new Readiness(isJoining, lacksPeers, servesEureka, knowsClients);
+        return new Readiness(
+                isJoining,
+                lacksPeers,
+                servesEureka,
+                knowsClients,
+                node.catalog().services().isEmpty());
     }
 
     private boolean hasOtherSeeds() {

@@ -25,7 +25,7 @@ class ReadinessTest {
             boolean eureka,
             boolean knows,
             boolean ready) {
-        Readiness facts = new Readiness(joins, alone, eureka, knows);
+        Readiness facts = new Readiness(joins, alone, eureka, knows, false);
         assertThat(facts.isReady(Duration.ZERO)).isEqualTo(ready);
         assertThat(facts.isReady(Duration.ofMillis(39_999))).isEqualTo(ready);
         assertThat(facts.isReady(Duration.ofSeconds(40))).isTrue();
@@ -33,9 +33,19 @@ class ReadinessTest {
 
     @Test
     void itSaysWhyAndHowLong() {
-        assertThat(new Readiness(false, false, true, false).explain(Duration.ofMillis(12_500)))
+        assertThat(
+                        new Readiness(false, false, true, false, false)
+                                .explain(Duration.ofMillis(12_500)))
                 .contains("waits for Eureka's clients", "in 28 s");
-        assertThat(new Readiness(false, true, true, false).explain(Duration.ZERO))
+        assertThat(new Readiness(false, true, true, false, false).explain(Duration.ZERO))
                 .contains("looks for other nodes", "in 40 s");
+    }
+
+    @Test
+    void aBridgeThatFindsNeitherItsSeedsNorAServiceNeverAnswersWithAnEmptyList() {
+        Readiness cutOff = new Readiness(false, true, false, false, true);
+
+        assertThat(cutOff.isReady(Duration.ofDays(1))).isFalse();
+        assertThat(cutOff.explain(Duration.ofDays(1))).contains("has not found another node");
     }
 }
