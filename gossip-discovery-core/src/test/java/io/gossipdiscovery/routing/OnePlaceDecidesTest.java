@@ -54,6 +54,7 @@ class OnePlaceDecidesTest {
                         "ClusterDescriber",
                         "Drain", // looks for a replacement that is starting
                         "EndedInstances", // records whether an instance was ever UP
+                        "FixedService", // looks whether a live agent holds it
                         "GossipMeters",
                         "HeldCatalog",
                         "MemberCatalog",
@@ -61,6 +62,7 @@ class OnePlaceDecidesTest {
                         "MemberState",
                         "MemoryCluster", // compares what the nodes list
                         "MonitoredInstance", // shows the status to Admin and Prometheus
+                        "NodeOptions", // asks whether a network interface is up
                         "ServicesCommand",
                         "View");
     }

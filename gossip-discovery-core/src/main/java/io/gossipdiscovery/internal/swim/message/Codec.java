@@ -225,12 +225,6 @@ final class Codec {
         return copy;
     }
 
-    /** A {@link #list} at the end of a group. If it is empty, it takes no bytes. */
-    <T> List<T> lastList(List<T> value, T example, UnaryOperator<T> element) {
-        boolean isAbsent = isReading ? !hasRemaining() : value.isEmpty();
-        return isAbsent ? List.of() : list(value, example, element);
-    }
-
     Address address(Address value) {
         byte family = int8(value.isV4() ? WireFormat.FAMILY_V4 : WireFormat.FAMILY_V6);
         check(

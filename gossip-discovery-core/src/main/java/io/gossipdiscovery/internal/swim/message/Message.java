@@ -195,7 +195,7 @@ public sealed interface Message {
         public Message readOrWrite(Codec codec) {
             return new MetadataRequest(
                     codec.list(owners, Codec.ANY_NODE, codec::node),
-                    codec.lastList(bases, 0L, codec::varint));
+                    codec.list(bases, 0L, codec::varint));
         }
     }
 

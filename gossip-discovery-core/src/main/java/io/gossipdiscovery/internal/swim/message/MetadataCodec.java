@@ -107,9 +107,7 @@ public final class MetadataCodec {
             maxBytes += Integer.BYTES + part.remaining();
         }
         ByteBuffer out = ByteBuffer.allocate(maxBytes).put(head.duplicate());
-        if (!held.isEmpty() || tail.hasRemaining()) {
-            Codec.writeVarint(out, held.size());
-        }
+        Codec.writeVarint(out, held.size());
         for (ByteBuffer part : held) {
             Codec.writeVarint(out, part.remaining());
             out.put(part.duplicate());

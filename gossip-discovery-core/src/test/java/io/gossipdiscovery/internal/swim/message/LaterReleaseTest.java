@@ -107,7 +107,8 @@ class LaterReleaseTest {
     void metadataAndInstancesCanGetFieldsFlagsAndAStatus() {
         String instance =
                 group("0173" + "0169" + "0168" + "0050" + "fe" + "09" + "00" + "00" + NEW_FIELD);
-        byte[] content = HexFormat.of().parseHex("0102" + "00" + "01" + instance + NEW_FIELD);
+        byte[] content =
+                HexFormat.of().parseHex("0102" + "00" + "01" + instance + "00" + NEW_FIELD);
         assertThat(MetadataCodec.decode(1, content, Assertions::fail).instances())
                 .containsExactly(Instance.of("s", "i", "h", 80).withStatus(InstanceStatus.UNKNOWN));
         assertThat(MetadataCodec.wireVersions(content)).isEqualTo(new WireVersions(1, 2));
