@@ -3,6 +3,7 @@ package io.gossipdiscovery.cli;
 import static io.gossipdiscovery.cli.TestCluster.await;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.CatalogEntry;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -174,6 +176,37 @@ class NodeCommandsIT {
 
         assertThat(output.readLine()).isEqualTo("inner");
         assertThat(gossip.waitFor()).isEqualTo(128 + 15);
+    }
+
+    @Test
+    @Tag("slow")
+    @EnabledOnOs(OS.LINUX)
+    void theProgramStartsWithNoBlockedSignal() throws Exception {
+        assumeTrue(new ProcessBuilder("env", "--default-signal", "true").start().waitFor() == 0);
+
+        start("run --service orders --port " + port, "--", "grep", "SigBlk", "/proc/self/status");
+
+        assertThat(output.readLine()).matches("SigBlk:\\s+0+");
+    }
+
+    @Test
+    @Tag("slow")
+    void whatAProgramLeavesBehindAfterItsOwnEndIsStopped() throws Exception {
+        // A signal makes `gossip run` look at the processes. The second one is passed on after
+        // that.
+        String worker = "(trap 'echo worker; exit' TERM; " + LOOP + ") &";
+        run(
+                "--drain 0",
+                "trap 'echo first' USR1; trap 'exit 9' USR2; "
+                        + worker
+                        + " while :; do wait; done");
+        signal("USR1");
+        assertThat(output.readLine()).isEqualTo("first");
+
+        signal("USR2");
+
+        assertThat(output.readLine()).isEqualTo("worker");
+        assertThat(gossip.waitFor()).isEqualTo(9);
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.gossipdiscovery.bridge.BridgeSettingException;
 import io.gossipdiscovery.bridge.internal.TextSettings;
 import io.gossipdiscovery.bridge.internal.access.ServicePatterns;
 import io.gossipdiscovery.cli.internal.Log;
+import io.gossipdiscovery.model.Subscription;
 
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -20,7 +21,9 @@ import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -176,24 +179,53 @@ public final class AgentCommand implements Callable<Integer> {
 
     private void serve(GossipDiscovery node, BridgeConfig config) throws InterruptedException {
         List<FixedService> fixed = services.stream().map(it -> new FixedService(node, it)).toList();
-        Bridge bridge = config.ports().isEmpty() ? null : Bridge.start(node, config);
+        CountDownLatch stopped = new CountDownLatch(1);
+        Signals.handle(signal -> stopped.countDown(), "TERM", "INT", "HUP");
         // One thread for each service, so that a silent one delays no other.
         ScheduledExecutorService probes = Executors.newScheduledThreadPool(fixed.size());
-        try (bridge) {
-            CountDownLatch stopped = new CountDownLatch(1);
-            Signals.handle(signal -> stopped.countDown(), "TERM", "INT", "HUP");
-            ServicePatterns trusted = new ServicePatterns(config.noProbe());
-            for (FixedService service : fixed) {
-                boolean isProbed = !trusted.matches(service.instance().service());
-                probes.scheduleWithFixedDelay(
-                        () -> check(service, isProbed), 0, 1, TimeUnit.SECONDS);
-            }
+        Bridge bridge = null;
+        try {
+            startProbes(node, fixed, new ServicePatterns(config.noProbe()), probes);
+            bridge = config.ports().isEmpty() ? null : Bridge.start(node, config);
             SmallHeap.keep();
             stopped.await();
         } finally {
+            if (bridge != null) {
+                bridge.close();
+            }
             probes.shutdown();
             probes.awaitTermination(2, TimeUnit.SECONDS);
         }
+    }
+
+    /** Waits up to 2 s for the first results, so that the bridge does not deny these services. */
+    private static void startProbes(
+            GossipDiscovery node,
+            List<FixedService> fixed,
+            ServicePatterns trusted,
+            ScheduledExecutorService probes)
+            throws InterruptedException {
+        Set<FixedService> unchecked = ConcurrentHashMap.newKeySet();
+        unchecked.addAll(fixed);
+        CountDownLatch listed = new CountDownLatch(1);
+        Runnable look =
+                () -> {
+                    if (unchecked.isEmpty() && fixed.stream().noneMatch(FixedService::isOnItsWay)) {
+                        listed.countDown();
+                    }
+                };
+        Subscription watch = node.watch(catalog -> look.run());
+        for (FixedService service : fixed) {
+            Runnable check =
+                    () -> {
+                        check(service, !trusted.matches(service.instance().service()));
+                        unchecked.remove(service);
+                        look.run();
+                    };
+            probes.scheduleWithFixedDelay(check, 0, 1, TimeUnit.SECONDS);
+        }
+        listed.await(2, TimeUnit.SECONDS);
+        watch.close();
     }
 
     private static void check(FixedService service, boolean isProbed) {

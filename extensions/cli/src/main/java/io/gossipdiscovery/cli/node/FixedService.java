@@ -65,6 +65,11 @@ final class FixedService {
         return instance;
     }
 
+    /** Returns whether the node holds the service, but its catalog lacks it yet. Thread-safe. */
+    boolean isOnItsWay() {
+        return node.held().get(instance.key()).isPresent() && listed().isEmpty();
+    }
+
     /** Connects to the service once, and acts on the result. */
     void probe() {
         update(Probe.once(instance.host(), instance.port()));

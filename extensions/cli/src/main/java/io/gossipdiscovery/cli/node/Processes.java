@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What Java's API for processes lacks. */
 final class Processes {
@@ -16,6 +18,25 @@ final class Processes {
     private static final int FOREGROUND_GROUP = 5;
 
     private Processes() {}
+
+    /**
+     * Returns a command whose process can receive SIGQUIT. Java blocks that signal, and its
+     * children inherit that. Only the {@code env} of GNU can undo it. Without that, returns the
+     * same command.
+     */
+    static List<String> withSigquit(List<String> command) throws InterruptedException {
+        List<String> env = List.of("/usr/bin/env", "--default-signal=QUIT", "--");
+        try {
+            ProcessBuilder attempt = new ProcessBuilder(env.get(0), env.get(1), "true");
+            // env would take a name with '=' for a variable.
+            if (!command.get(0).contains("=") && attempt.start().waitFor() == 0) {
+                return Stream.concat(env.stream(), command.stream()).toList();
+            }
+        } catch (IOException e) {
+            // this system has no env
+        }
+        return command;
+    }
 
     /** Sends a signal such as {@code HUP}. If that is impossible, logs it. */
     static void send(String signal, ProcessHandle process) throws InterruptedException {

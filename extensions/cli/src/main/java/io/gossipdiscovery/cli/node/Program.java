@@ -30,6 +30,9 @@ final class Program {
     /** Time between two looks at processes that the program has left behind. */
     private static final long LOOK_MILLIS = 50;
 
+    /** If the program ends by itself, the wait for these processes ends after this time. */
+    private static final long AFTER_CRASH_NANOS = TimeUnit.SECONDS.toNanos(5);
+
     private final Registration registration;
     private final Duration lastCalls;
     private final @Nullable Duration killAfter;
@@ -37,7 +40,7 @@ final class Program {
     /** What has happened. Only the thread in {@link #run} acts on it, and uses the fields below. */
     private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
 
-    /** The processes that the program had started when it was told to stop. */
+    /** The processes that the program has started, as of the last second. */
     private final Set<ProcessHandle> descendants = new HashSet<>();
 
     private State state = State.RUNNING;
@@ -79,7 +82,12 @@ final class Program {
             registration.startChecks();
             child.onExit().thenRun(() -> events.add(any -> {}));
             while (child.isAlive()) {
-                events.take().happen(child);
+                descendants.removeIf(it -> !it.isAlive());
+                child.descendants().forEach(descendants::add); // after a crash, it has none
+                Event event = events.poll(1, TimeUnit.SECONDS);
+                if (event != null) {
+                    event.happen(child);
+                }
             }
             registration.remove();
             stopDescendants(child);
@@ -148,7 +156,9 @@ final class Program {
      */
     private void stopDescendants(Process child) throws InterruptedException {
         descendants.forEach(ProcessHandle::destroy);
-        while (descendants.stream().anyMatch(Processes::isRunning)) {
+        long crashNanos = System.nanoTime();
+        while (descendants.stream().anyMatch(Processes::isRunning)
+                && (state != State.RUNNING || System.nanoTime() - crashNanos < AFTER_CRASH_NANOS)) {
             Event event = events.poll(LOOK_MILLIS, TimeUnit.MILLISECONDS);
             if (event != null) {
                 event.happen(child);

@@ -170,7 +170,7 @@ public final class RunCommand implements Callable<Integer> {
                 "HUP",
                 "USR1",
                 "USR2");
-        ProcessBuilder child = new ProcessBuilder(command).inheritIO();
+        ProcessBuilder child = new ProcessBuilder(Processes.withSigquit(command)).inheritIO();
         List<String> keys =
                 node.config().security().keys().stream()
                         .map(String::strip)
