@@ -5,6 +5,7 @@ import io.gossipdiscovery.bridge.internal.readiness.Startup;
 import io.gossipdiscovery.bridge.internal.registry.Cluster;
 import io.gossipdiscovery.bridge.internal.registry.Registration;
 import io.gossipdiscovery.bridge.internal.registry.Registry;
+import io.gossipdiscovery.bridge.internal.registry.TwinWarnings;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Subscription;
@@ -42,6 +43,7 @@ final class Copier {
     private final BridgeContext context;
     private final Registry registry;
     private final Startup startup;
+    private final TwinWarnings twins;
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(
                     new DefaultThreadFactory("gossip-bridge-copy", true));
@@ -52,7 +54,8 @@ final class Copier {
     private boolean hasCopied;
     private boolean isFailing;
 
-    Copier(BridgeContext context, Registry registry, Startup startup) {
+    Copier(BridgeContext context, Registry registry, Startup startup, TwinWarnings twins) {
+        this.twins = twins;
         this.context = context;
         this.registry = registry;
         this.startup = startup;
@@ -88,6 +91,7 @@ final class Copier {
         for (Instance instance : copy.instances()) {
             try {
                 registry.copy(Registration.unpack(instance), before.get(instance.key()));
+                twins.check(Registration.unpack(instance));
                 copied.put(instance.key(), instance);
             } catch (Refusal | IllegalArgumentException e) {
                 copy.problems().add("some instances do not fit into the bridge");

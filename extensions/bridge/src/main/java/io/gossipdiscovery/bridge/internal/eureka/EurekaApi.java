@@ -13,6 +13,7 @@ import io.gossipdiscovery.bridge.internal.registry.Names;
 import io.gossipdiscovery.bridge.internal.registry.Prober;
 import io.gossipdiscovery.bridge.internal.registry.Registration;
 import io.gossipdiscovery.bridge.internal.registry.Registry;
+import io.gossipdiscovery.bridge.internal.registry.TwinWarnings;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -40,6 +41,7 @@ public final class EurekaApi implements Handler {
     private final Prober prober;
     private final Registry registry;
     private final Listing listing;
+    private final TwinWarnings twins;
 
     public EurekaApi(BridgeContext context, Startup startup) {
         this.context = context;
@@ -48,6 +50,7 @@ public final class EurekaApi implements Handler {
         prober = new Prober(context, names);
         registry = prober.registry();
         listing = new Listing(node, names);
+        twins = new TwinWarnings(node);
     }
 
     /** Starts the timers, watchers and threads. The result ends those outside the event loop. */
@@ -57,7 +60,7 @@ public final class EurekaApi implements Handler {
         parts.add(node.watch(node::catalog, any -> registry.catalogChanged(), context.loop()));
         parts.add(startup.compareWithOtherBridges());
         if (!context.config().copyFrom().isEmpty()) {
-            parts.add(new Copier(context, registry, startup).start());
+            parts.add(new Copier(context, registry, startup, twins).start());
         }
         context.loop()
                 .scheduleWithFixedDelay(
@@ -154,7 +157,11 @@ public final class EurekaApi implements Handler {
         if (!registration.instance().service().equals(service)) {
             throw new Refusal(400, "The URL names another application than 'app' in the body.");
         }
+        if (!registration.vips().stream().allMatch(request.mayRegister()::matches)) {
+            throw new Refusal(403, "This token may not register this VIP address.");
+        }
         prober.heard(registry.register(registration), request.connection());
+        twins.check(registration);
         return Response.empty(204);
     }
 
@@ -183,6 +190,10 @@ public final class EurekaApi implements Handler {
         if (known == null) {
             return notRegistered(key);
         }
+        // Only the application's own client sends this parameter. It changes the member, too.
+        if (registry.findMember(key) != null && request.parameter("lastDirtyTimestamp") == null) {
+            throw belongsToMember();
+        }
         if (isSet || known.override() != InstanceStatus.UNKNOWN) {
             registry.change(known.withStatus(status, isSet ? status : InstanceStatus.UNKNOWN));
         }
@@ -194,6 +205,9 @@ public final class EurekaApi implements Handler {
         if (known == null) {
             return notRegistered(key);
         }
+        if (registry.findMember(key) != null) {
+            throw belongsToMember();
+        }
         Map<String, String> more = new HashMap<>();
         request.query().forEach((name, values) -> more.put(name, values.get(0)));
         more.remove("token"); // it would be shown to everybody
@@ -203,9 +217,13 @@ public final class EurekaApi implements Handler {
 
     private Response notRegistered(Instance.Key key) {
         if (Cluster.hasOtherInstance(node.catalog(), key)) {
-            throw new Refusal(
-                    403, "This instance belongs to a member of the cluster. Change it there.");
+            throw belongsToMember();
         }
         return notFound();
+    }
+
+    private static Refusal belongsToMember() {
+        return new Refusal(
+                403, "This instance belongs to a member of the cluster. Change it there.");
     }
 }

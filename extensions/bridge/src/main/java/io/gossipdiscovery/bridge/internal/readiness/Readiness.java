@@ -23,7 +23,7 @@ record Readiness(
     static final Duration MAX_WAIT = Duration.ofSeconds(40);
 
     boolean isReady(Duration age) {
-        boolean isComplete = !isJoining && !lacksPeers && (!servesEureka || knowsClients);
+        boolean isComplete = !isJoining && (servesEureka ? knowsClients : !lacksPeers);
         return isComplete || age.compareTo(MAX_WAIT) >= 0 && !(lacksPeers && isEmpty);
     }
 

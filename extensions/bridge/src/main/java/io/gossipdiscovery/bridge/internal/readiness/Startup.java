@@ -34,6 +34,12 @@ public final class Startup {
 
     private static final long MAX_WAIT_MILLIS = 2000;
 
+    /**
+     * Time for the other nodes to return to a seed that was down. A seed that has just started
+     * knows no service, so finding it is not enough.
+     */
+    private static final long REUNION_NANOS = TimeUnit.SECONDS.toNanos(5);
+
     private static final Logger log = LoggerFactory.getLogger(Startup.class);
 
     private final BridgeContext context;
@@ -41,10 +47,19 @@ public final class Startup {
     private final long startNanos = System.nanoTime();
     private volatile boolean knowsClients;
     private volatile boolean isReady;
+    private volatile long aloneNanos = startNanos - REUNION_NANOS;
 
     public Startup(BridgeContext context) {
         this.context = context;
         node = context.node();
+        context.loop().execute(this::look);
+    }
+
+    /** Follows the facts also while no client asks. */
+    private void look() {
+        if (!isReady()) {
+            context.loop().schedule(this::look, MIN_WAIT_MILLIS, TimeUnit.MILLISECONDS);
+        }
     }
 
     public boolean isReady() {
@@ -123,8 +138,12 @@ public final class Startup {
     private Readiness facts() {
         boolean isJoining = node.diagnostics().isJoining(); // first, so that the rest is newer
         List<Member> live = node.members().stream().filter(it -> it.status().isLive()).toList();
+        if (!isJoining && live.size() == 1 && hasOtherSeeds()) {
+            aloneNanos = System.nanoTime();
+        }
         boolean lacksPeers =
-                live.size() > 1 ? !live.stream().allMatch(Member::isVisible) : hasOtherSeeds();
+                System.nanoTime() - aloneNanos < REUNION_NANOS
+                        || !live.stream().allMatch(Member::isVisible);
         boolean servesEureka = context.config().ports().containsKey(Api.EUREKA);
         return new Readiness(
                 isJoining,

@@ -70,15 +70,20 @@ public final class Cluster {
 
     /** Returns whether a client has the library too, and so is listed already. */
     boolean hasTwin(Lease lease) {
+        return twinOf(lease) != null;
+    }
+
+    /** Returns the own instance of the member that a client also is, or null. */
+    @Nullable Instance twinOf(Lease lease) {
         for (CatalogEntry entry : node.catalog().all(lease.instance().service())) {
             if (entry.isHeld()) {
                 break; // the own instances come first
             }
             if (lease.isTwinOf(entry.instance())) {
-                return true;
+                return entry.instance();
             }
         }
-        return false;
+        return null;
     }
 
     /** Returns whether a client has the library too, and its node has ended. */

@@ -7,8 +7,10 @@ import io.gossipdiscovery.model.InstanceStatus;
 
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
+import java.util.stream.Stream;
 
 /**
  * An instance as Eureka's clients see it. Immutable.
@@ -82,6 +84,22 @@ public record Registration(Instance instance, Map<Field, String> fields) {
         } catch (NumberFormatException e) {
             return 0;
         }
+    }
+
+    /** Returns whether the client at one address has made this registration after another one. */
+    boolean isNewerThan(Registration other) {
+        return other.number(Field.DIRTY) != 0
+                && number(Field.DIRTY) > other.number(Field.DIRTY)
+                && instance.host().equals(other.instance.host())
+                && instance.port() == other.instance.port();
+    }
+
+    /** Returns the names by which Eureka's clients find the instance. */
+    public List<String> vips() {
+        return Stream.of(get(Field.VIP), get(Field.SECURE_VIP))
+                .flatMap(names -> Stream.of(names.split(",")))
+                .filter(name -> !name.isEmpty())
+                .toList();
     }
 
     /** Returns the status that an operator has set, or UNKNOWN. */

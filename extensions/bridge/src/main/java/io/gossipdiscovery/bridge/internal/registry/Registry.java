@@ -59,13 +59,21 @@ public final class Registry {
     }
 
     /**
-     * Registers a client.
+     * Registers a client. As in Eureka, a registration that arrives after a newer one only renews
+     * that.
      *
      * @throws IllegalArgumentException if the registration is too large
      */
     public Lease register(Registration next) {
         Registration earlier = find(next.key());
-        Lease lease = put(next.after(earlier == null ? next : earlier));
+        Lease own = leases.get(next.key());
+        boolean isLate =
+                earlier != null && earlier.isNewerThan(next) && (own == null || own.isListed);
+        Lease lease =
+                put(
+                        earlier != null && isLate
+                                ? earlier
+                                : next.after(earlier == null ? next : earlier));
         heard(lease);
         lease.isOnlyCopied = false;
         replaceOthersAtAddress(lease);
@@ -168,12 +176,14 @@ public final class Registry {
     /** Takes over the clients of bridges that have ended, and hides those that are members. */
     public void catalogChanged() {
         for (CatalogEntry entry : Cluster.clients(node.catalog())) {
-            Instance orphan = entry.instance();
+            Instance theirs = entry.instance();
             if (entry.isOrphan()) {
-                Lease lease = leases.get(orphan.key());
+                Lease lease = leases.get(theirs.key());
                 if (lease == null || !isCurrent(lease)) {
-                    ifPossible(() -> put(Registration.unpack(orphan), orphan));
+                    ifPossible(() -> put(Registration.unpack(theirs), theirs));
                 }
+            } else if (!entry.node().equals(node.self()) && leases.containsKey(theirs.key())) {
+                keepIfNewer(leases.get(theirs.key()), theirs);
             }
         }
         for (Lease lease : List.copyOf(leases.values())) {
@@ -344,6 +354,9 @@ public final class Registry {
     /** Returns false, and forgets the lease, if another bridge has changed or removed its copy. */
     private boolean isCurrent(Lease lease) {
         Instance.Key key = lease.instance().key();
+        if (!lease.isEnded && node.held().get(key).isEmpty()) {
+            keepIfNewer(lease, cluster.heldByOthers(key));
+        }
         if (!lease.isEnded
                 && (lease.isListed
                         ? node.held().get(key).isEmpty()
@@ -351,6 +364,16 @@ public final class Registry {
             forget(key);
         }
         return !lease.isEnded;
+    }
+
+    /** Announces a registration again if an older one, at a slow bridge, has taken its place. */
+    private void keepIfNewer(Lease lease, @Nullable Instance theirs) {
+        if (theirs != null && lease.isListed && !theirs.equals(lease.instance())) {
+            Registration ours = Registration.unpack(lease.instance());
+            if (ours.isNewerThan(Registration.unpack(theirs))) {
+                ifPossible(() -> put(ours.after(Registration.unpack(theirs))));
+            }
+        }
     }
 
     private boolean isChangedByOthers(Lease lease) {

@@ -256,6 +256,24 @@ class EurekaApiTest {
                         send(bridge, "POST apps/STOCK", body(spring("stock", "s", "h", 1)), token)
                                 .status())
                 .isEqualTo(204);
+        for (String field : List.of("vipAddress", "secureVipAddress")) {
+            JsonObject thief = spring("stock", "s", "h", 1);
+            thief.addProperty(field, "stock,orders");
+            assertThat(send(bridge, "POST apps/STOCK", body(thief), token).status()).isEqualTo(403);
+        }
+    }
+
+    @Test
+    void anOperatorCannotChangeAMemberByTheIdOfItsEurekaClient() throws IOException {
+        Bridge bridge = ready(CONFIG);
+        node.register(Instance.of("orders", "member", "10.0.0.9", 8080));
+        awaitIds(node, "orders", "member");
+        send(bridge, "POST apps/ORDERS", body(spring("orders", "twin", "10.0.0.9", 8080)));
+
+        assertThat(status(bridge, "PUT apps/ORDERS/twin/status?value=DOWN")).isEqualTo(403);
+        assertThat(status(bridge, "PUT apps/ORDERS/twin/metadata?a=b")).isEqualTo(403);
+        assertThat(status(bridge, "PUT apps/ORDERS/twin/status?value=DOWN&lastDirtyTimestamp=1"))
+                .isEqualTo(200);
     }
 
     @Test

@@ -16,7 +16,7 @@ class ReadinessTest {
         "no seed has answered,               false, true,  false, false, false",
         "the only bridge for Eureka,         false, false, true,  false, false",
         "it knows the clients,               false, false, true,  true,  true",
-        "it knows them but not the members,  false, true,  true,  true,  false",
+        "it has copied them and is alone,    false, true,  true,  true,  true",
     })
     void aBridgeThatMayLackInstancesWaitsFortySeconds(
             String name,

@@ -1,0 +1,69 @@
+package io.gossipdiscovery.bridge.internal.registry;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.bridge.internal.runtime.Counters;
+import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.Map;
+
+/** Two descriptions of one instance meet. */
+class ConflictsTest {
+    private static final Instance ONE = Instance.of("orders", "one", "10.0.0.7", 8080);
+    private static final Registration OLD =
+            Registration.unpack(ONE.withStatus(InstanceStatus.STARTING)).with(Field.DIRTY, "100");
+    private static final Registration NEW = Registration.unpack(ONE).with(Field.DIRTY, "200");
+
+    private final Nodes nodes = new Nodes();
+    private final GossipDiscovery node = nodes.start();
+    private final Registry registry = new Registry(node, new Counters(), lease -> {}, 0);
+
+    @AfterEach
+    void close() {
+        nodes.close();
+    }
+
+    @Test
+    void aRegistrationThatArrivesLateChangesNothing() {
+        registry.register(NEW);
+
+        registry.register(OLD);
+
+        assertThat(node.held().all()).containsExactly(NEW.pack());
+    }
+
+    @Test
+    void theNewerRegistrationReturnsAfterASlowBridgeHasAnnouncedAnOlderOne() {
+        registry.register(NEW);
+        GossipDiscovery slow = nodes.start();
+        await().until(() -> Nodes.instances(slow, "orders"), List.of(NEW.pack())::equals);
+        slow.held().hold(OLD.pack(), Holding.ELSEWHERE);
+        await().until(() -> node.held().all().isEmpty());
+
+        registry.catalogChanged();
+
+        await().until(() -> Nodes.instances(slow, "orders"), List.of(NEW.pack())::equals);
+    }
+
+    @Test
+    void theWarningNamesWhatAMemberLacksOfItsEurekaRegistration() {
+        Instance client =
+                ONE.withStatus(InstanceStatus.OUT_OF_SERVICE)
+                        .withMetadata(Map.of("team", "a", "zone", "b", "jmx.port", "1"));
+
+        assertThat(
+                        TwinWarnings.lost(
+                                Registration.unpack(client).with(Field.VIP, "v1"),
+                                ONE.withMetadata(Map.of("zone", "b"))))
+                .containsExactly("the VIP v1", "the metadata team", "the status OUT_OF_SERVICE");
+        assertThat(TwinWarnings.lost(NEW, ONE)).isEmpty();
+    }
+}
