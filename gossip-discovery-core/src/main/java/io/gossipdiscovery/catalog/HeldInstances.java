@@ -41,8 +41,10 @@ public interface HeldInstances {
     void release(Instance.Key key);
 
     /**
-     * Removes an instance from the catalogs of all nodes, whichever nodes hold it. Does nothing if
-     * this node knows no held instance with this key.
+     * Removes an instance from the catalogs of all nodes, whichever nodes hold it. This also ends
+     * an orphan that this node does not know.
+     *
+     * @throws IllegalArgumentException if no instance can have this key
      */
     void withdraw(Instance.Key key);
 

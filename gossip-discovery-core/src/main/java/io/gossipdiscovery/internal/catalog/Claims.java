@@ -74,7 +74,11 @@ public final class Claims {
                         + size.applyAsInt(next)
                         - (mine != null && isReplaced ? size.applyAsInt(mine) : 0);
         Limits.check("the list of held instances", count, "entries", Limits.HELD_INSTANCES);
-        Limits.check("the list of held instances", bytes, "bytes", Limits.HELD_BYTES);
+        Limits.check(
+                "the list of held instances",
+                bytes,
+                "bytes",
+                isReplaced ? Limits.HELD_BYTES : Limits.FULL_HELD_BYTES);
         remove(instance.key());
         byKey.put(instance.key(), next);
         heldBytes = bytes;
@@ -100,7 +104,7 @@ public final class Claims {
         return get(key).isPresent() && remove(key);
     }
 
-    /** Withdraws an instance that this node or another one holds. */
+    /** Withdraws an instance, also one that only other nodes know as an orphan. */
     public boolean withdraw(Instance.Key key, MemberCatalog catalog, NodeId self, long nowNanos) {
         HeldInstance best = byKey.get(key);
         HeldInstance theirs = catalog.heldByOthers(key, self);
@@ -108,7 +112,11 @@ public final class Claims {
                 || theirs != null && theirs.claim() >= best.claim() && !theirs.isWithdrawn()) {
             best = theirs;
         }
-        if (best == null || best.isWithdrawn()) {
+        if (best == null) {
+            Instance unknown = Instance.of(key.service(), key.id(), "unknown", 0);
+            best = new HeldInstance(unknown, Holding.ELSEWHERE, 0, false);
+        }
+        if (best.isWithdrawn()) {
             return false;
         }
         Instance bare = best.instance().withMetadata(Map.of());

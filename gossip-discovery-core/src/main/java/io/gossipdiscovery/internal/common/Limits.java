@@ -34,8 +34,14 @@ public final class Limits {
     /** Maximum number of instances that one node can hold for others, and of its withdrawals. */
     public static final int HELD_INSTANCES = 2048;
 
-    /** Maximum size of a node's held instances and withdrawals together, in bytes. */
-    public static final int HELD_BYTES = 440 * 1024;
+    /** Size of a node's held instances at which it takes no further one, in bytes. */
+    public static final int FULL_HELD_BYTES = 440 * 1024;
+
+    /**
+     * Maximum size of a node's held instances and withdrawals together, in bytes. A full node has
+     * room to change and withdraw some.
+     */
+    public static final int HELD_BYTES = FULL_HELD_BYTES + 6 * 1024;
 
     /** Maximum size of everything that a node announces, in bytes. It fits one TCP packet. */
     public static final int NODE_METADATA_BYTES = OWN_BYTES + HELD_BYTES + Long.BYTES;

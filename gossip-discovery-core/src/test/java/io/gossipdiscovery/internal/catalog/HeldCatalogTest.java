@@ -149,6 +149,17 @@ class HeldCatalogTest {
     }
 
     @Test
+    void aRestartedHolderCanWithdrawAnOrphanThatItDoesNotKnow() {
+        NodeId restarted = new NodeId(A.address(), 2);
+        set(holder(A, copy(DB, 5)));
+        claims.withdraw(DB.key(), MemberCatalog.EMPTY, restarted, 0);
+
+        set(holder(restarted, claims.announced().get(0)));
+
+        assertThat(listed()).isEmpty();
+    }
+
+    @Test
     void theTimeOfAnEarlierDeathDoesNotEndTheOrphansOfALaterOne() {
         Member holder = holder(A, copy(DB, 1));
         MemberCatalog before = set(holder);
@@ -226,7 +237,22 @@ class HeldCatalogTest {
                                 claims.hold(large.withId("db-" + i), ELSEWHERE, catalog, A);
                             }
                         })
-                .hasMessageContaining("bytes, more than the limit of " + Limits.HELD_BYTES);
+                .hasMessageContaining("bytes, more than the limit of " + Limits.FULL_HELD_BYTES);
+        assertThat(
+                        claims.hold(
+                                large.withId("db-0")
+                                        .withVersion("v".repeat(128))
+                                        .withMetadata(
+                                                Map.of(
+                                                        "a",
+                                                        "x".repeat(1000),
+                                                        "b",
+                                                        "x".repeat(1000))),
+                                ELSEWHERE,
+                                catalog,
+                                A))
+                .as("a change still fits")
+                .isTrue();
         List<Instance> own = Collections.nCopies(63, large);
 
         byte[] content =

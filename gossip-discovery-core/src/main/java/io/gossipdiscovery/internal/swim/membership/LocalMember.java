@@ -21,11 +21,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /** Publishes this node's own status and metadata. Refutes wrong rumors about this node. */
 public final class LocalMember {
     /** Maximum number of metadata changes sent per second, on average. */
     static final double CHANGES_PER_SECOND = 2.5;
+
+    private static final long CHANGE_NANOS = (long) (1e9 / CHANGES_PER_SECOND);
 
     /** Number of metadata changes that may be sent without a pause, for example at startup. */
     static final int CHANGE_BURST = 4;
@@ -47,6 +50,7 @@ public final class LocalMember {
     private final MemberState self;
     private final TokenBucket changeLimit;
     private final Reachability reachability;
+    private long sentNanos = Timers.NEVER;
     private long generationChangedNanos = Timers.NEVER;
 
     /** The metadata whose publication the rate limit is delaying, or null if none. */
@@ -98,9 +102,14 @@ public final class LocalMember {
         encode(new NodeMetadata(1, metadata().labels(), instances)); // throws if it is too large
         boolean isUrgent =
                 mustStopCalls(metadata().instances(), instances)
-                        || mustStopCalls(listed(metadata().held()), listed(held));
+                        || mustStopCalls(listed(metadata().held()), listed(held))
+                        || hasNewWithdrawal(held);
         int allowedDebt = isUrgent ? URGENT_CHANGE_BURST - CHANGE_BURST : 0;
         long waitNanos = changeLimit.waitNanos(1 - allowedDebt);
+        if (!metadata().held().equals(held)) {
+            // Held instances are many processes. The removal of some must not hold back the others.
+            waitNanos = Math.min(waitNanos, Math.max(0, sentNanos + CHANGE_NANOS - context.now()));
+        }
         pending = new NodeMetadata(1, metadata().labels(), instances, held);
         pendingTimer.cancel();
         if (waitNanos == 0) {
@@ -252,12 +261,19 @@ public final class LocalMember {
             NodeMetadata next = withVersion(pending, self.metadataVersion() + 1);
             pending = null;
             changeLimit.spend(1);
+            sentNanos = context.now();
             write(next);
         }
     }
 
     private static NodeMetadata withVersion(NodeMetadata metadata, long version) {
         return new NodeMetadata(version, metadata.labels(), metadata.instances(), metadata.held());
+    }
+
+    private boolean hasNewWithdrawal(List<HeldInstance> held) {
+        Set<HeldInstance> sent =
+                Set.copyOf(metadata().held().stream().filter(HeldInstance::isWithdrawn).toList());
+        return held.stream().anyMatch(it -> it.isWithdrawn() && !sent.contains(it));
     }
 
     private static List<Instance> listed(List<HeldInstance> held) {

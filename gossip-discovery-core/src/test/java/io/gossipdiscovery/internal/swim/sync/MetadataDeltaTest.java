@@ -128,6 +128,33 @@ class MetadataDeltaTest {
         assertThat(node.member(SELF).metadata()).contains(version(8, "a"));
     }
 
+    @Test
+    void manyRemovalsDoNotHoldBackANewInstance() {
+        for (int i = 0; i < 100; i++) {
+            node.swim.setInstances(node.now, List.of(), List.of(held("gone-" + i)));
+        }
+        node.run(400);
+
+        node.swim.setInstances(node.now, List.of(), List.of(held("gone-99"), held("new")));
+        node.run(400);
+
+        assertThat(node.member(SELF).held()).contains(held("new"));
+    }
+
+    @Test
+    void aWithdrawalOfAnotherNodesInstanceDoesNotWait() {
+        List<HeldInstance> held = new ArrayList<>();
+        for (int i = 0; i < 10; i++) {
+            held.add(held("new-" + i));
+            node.swim.setInstances(node.now, List.of(), held);
+        }
+        held.add(new HeldInstance(held("other").instance(), Holding.ELSEWHERE, 2, true));
+
+        node.swim.setInstances(node.now, List.of(), held);
+
+        assertThat(node.member(SELF).held()).isEqualTo(held);
+    }
+
     private static Rumor.Metadata withUnknownField(Rumor.Metadata rumor) {
         return new Rumor.Metadata(
                 OWNER, rumor.version(), Arrays.copyOf(rumor.content(), rumor.content().length + 3));
