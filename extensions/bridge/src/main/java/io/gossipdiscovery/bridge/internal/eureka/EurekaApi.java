@@ -139,7 +139,7 @@ public final class EurekaApi implements Handler {
             return switch (request.method() + " " + target) {
                 case "POST app" -> register(request, service);
                 case "PUT id" -> renew(request, key);
-                case "DELETE id" -> registry.cancel(key) ? OK : notRegistered(key);
+                case "DELETE id" -> cancel(key);
                 case "PUT id/status", "DELETE id/status" -> changeStatus(request, key);
                 case "PUT id/metadata" -> changeMetadata(request, key);
                 default -> throw new Refusal(405, "Eureka's API has no such request.");
@@ -176,6 +176,15 @@ public final class EurekaApi implements Handler {
         }
         prober.heard(lease, request.connection());
         return OK;
+    }
+
+    private Response cancel(Instance.Key key) {
+        if (registry.cancel(key)) {
+            return OK;
+        }
+        Response notFound = notRegistered(key);
+        node.held().withdraw(key); // other nodes may list it from before this bridge's start
+        return notFound;
     }
 
     /** Without its override, an instance is UNKNOWN. Then its client must register again. */

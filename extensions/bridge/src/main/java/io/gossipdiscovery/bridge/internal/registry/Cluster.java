@@ -12,11 +12,18 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** Tells the {@link Registry} what other nodes do. Not thread-safe. */
 public final class Cluster {
+    // What one node can hold, see HeldInstances.
+    private static final int MAX_CLIENTS = 2048;
+    private static final int MAX_BYTES = 440 * 1024;
+
     private final GossipDiscovery node;
+    private @Nullable Catalog counted;
+    private boolean isFull;
     private Set<NodeId> otherHolders = Set.of();
 
     Cluster(GossipDiscovery node) {
@@ -29,6 +36,27 @@ public final class Cluster {
                 .flatMap(service -> catalog.all(service).stream())
                 .filter(Registration::isMarked)
                 .toList();
+    }
+
+    /** Returns whether the clients of all bridges are as many as one bridge could take over. */
+    boolean isFull() {
+        Catalog catalog = node.catalog();
+        if (catalog != counted) {
+            List<CatalogEntry> all = clients(catalog);
+            int bytes = all.stream().mapToInt(it -> size(it.instance())).sum();
+            isFull = all.size() >= MAX_CLIENTS || bytes >= MAX_BYTES;
+            counted = catalog;
+        }
+        return isFull;
+    }
+
+    /** Returns about the bytes that a node needs for a held instance. */
+    private static int size(Instance it) {
+        int bytes = 14 + it.service().length() + it.id().length() + it.host().length();
+        for (Map.Entry<String, String> entry : it.metadata().entrySet()) {
+            bytes += 3 + entry.getKey().length() + entry.getValue().length();
+        }
+        return bytes;
     }
 
     List<CatalogEntry> clients(String service) {

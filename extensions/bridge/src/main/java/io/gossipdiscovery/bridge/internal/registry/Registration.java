@@ -94,10 +94,19 @@ public record Registration(Instance instance, Map<Field, String> fields) {
                 && instance.port() == other.instance.port();
     }
 
+    /**
+     * Returns whether a client whose heartbeat has this {@link Field#DIRTY} must register again.
+     */
+    boolean isOutdated(long dirty) {
+        long known = number(Field.DIRTY);
+        return instance.status() == InstanceStatus.UNKNOWN || known != 0 && dirty > known;
+    }
+
     /** Returns the names by which Eureka's clients find the instance. */
     public List<String> vips() {
         return Stream.of(get(Field.VIP), get(Field.SECURE_VIP))
                 .flatMap(names -> Stream.of(names.split(",")))
+                .map(String::strip)
                 .filter(name -> !name.isEmpty())
                 .toList();
     }

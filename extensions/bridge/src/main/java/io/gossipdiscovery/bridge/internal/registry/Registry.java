@@ -7,7 +7,6 @@ import io.gossipdiscovery.bridge.internal.runtime.Counters.Count;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.model.InstanceStatus;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -66,6 +65,9 @@ public final class Registry {
      */
     public Lease register(Registration next) {
         Registration earlier = find(next.key());
+        if (earlier == null && cluster.isFull()) {
+            throw full("one bridge could not take over more clients than all have together");
+        }
         Lease own = leases.get(next.key());
         boolean isLate =
                 earlier != null && earlier.isNewerThan(next) && (own == null || own.isListed);
@@ -88,23 +90,17 @@ public final class Registry {
      */
     public @Nullable Lease renew(Instance.Key key, long dirty) {
         Registration known = find(key);
-        if (known == null || needsRegistration(known, dirty)) {
+        if (known == null || known.isOutdated(dirty)) {
             return null;
         }
         Instance theirs = cluster.heldByOthers(key); // may differ after a partition
-        if (theirs != null && needsRegistration(Registration.unpack(theirs), dirty)) {
+        if (theirs != null && Registration.unpack(theirs).isOutdated(dirty)) {
             return null;
         }
         Lease lease = leases.containsKey(key) ? leases.get(key) : put(known);
         heard(lease);
         lease.isOnlyCopied = false;
         return lease;
-    }
-
-    private static boolean needsRegistration(Registration known, long dirty) {
-        long knownDirty = known.number(Field.DIRTY);
-        return known.instance().status() == InstanceStatus.UNKNOWN
-                || knownDirty != 0 && dirty > knownDirty;
     }
 
     /**

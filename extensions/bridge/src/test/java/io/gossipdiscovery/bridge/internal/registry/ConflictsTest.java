@@ -1,6 +1,7 @@
 package io.gossipdiscovery.bridge.internal.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
@@ -51,6 +52,18 @@ class ConflictsTest {
         registry.catalogChanged();
 
         await().until(() -> Nodes.instances(slow, "orders"), List.of(NEW.pack())::equals);
+    }
+
+    @Test
+    void allBridgesTogetherTakeNoMoreThanOneCanHold() {
+        GossipDiscovery other = nodes.start();
+        for (int i = 0; i < 2048; i++) {
+            other.held().hold(NEW.pack().withId("other-" + i).withPort(1 + i), Holding.ELSEWHERE);
+        }
+        await().until(() -> Nodes.instances(node, "orders").size() == 2048);
+
+        assertThatThrownBy(() -> registry.register(NEW)).hasMessageContaining("is full");
+        assertThat(registry.renew(new Instance.Key("orders", "other-7"), 0)).isNotNull();
     }
 
     @Test
