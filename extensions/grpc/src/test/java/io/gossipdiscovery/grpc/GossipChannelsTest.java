@@ -290,6 +290,7 @@ class GossipChannelsTest {
     private Instance register(String name) throws IOException {
         Instance instance = instance(name, server(name));
         node.register(instance);
+        await().until(() -> node.route("orders").instances().contains(instance));
         return instance;
     }
 
