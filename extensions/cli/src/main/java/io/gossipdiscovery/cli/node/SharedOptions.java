@@ -5,7 +5,7 @@ import io.gossipdiscovery.config.GossipConfig;
 import java.util.List;
 import java.util.Map;
 
-/** The options that all commands have. */
+/** The options that all commands have. Only this library implements this interface. */
 public interface SharedOptions {
     /**
      * Returns the preset with the name of the cluster and its keys.
