@@ -57,7 +57,7 @@ public final class NodeState implements SwimListener {
                         network::accepts, threads.checks(), threads.background(), System::nanoTime);
     }
 
-    /** Sets who is told of each catalog, and of the one before it. Must return at once. */
+    /** Sets the listener that gets the old and the new catalog. It must return at once. */
     void recordWith(BiConsumer<MemberCatalog, MemberCatalog> recorder) {
         this.recorder = recorder;
     }

@@ -1,4 +1,4 @@
-/** Who may read and register. */
+/** Tokens, and the services that each may register. */
 @NullMarked
 package io.gossipdiscovery.bridge.internal.access;
 

@@ -281,7 +281,7 @@ public final class Registry {
         apply(lease);
     }
 
-    /** Holds or drops the instance, if the lease has changed its mind. */
+    /** Holds or drops the instance, so that the node agrees with the lease. */
     private void apply(Lease lease) {
         boolean isWanted = lease.shouldBeListed();
         if (isWanted && !lease.isListed) {

@@ -201,10 +201,11 @@ class RegistryTest {
         a.awaitListed(latest);
         a.node.held().hold(ONE.pack(), Holding.ELSEWHERE); // the stale side has the higher claim
         b.awaitListed(ONE);
-        if (b.registry.renew(KEY, 200) == null) { // or the bridge has mended it by itself
-            b.registry.register(latest);
-        }
+        await().until(b::held, List::isEmpty);
+        b.registry.renew(KEY, 200); // the client need not register again
         a.awaitListed(latest);
+        b.awaitListed(latest);
+        assertThat(b.registry.renew(KEY, 200)).isNotNull();
     }
 
     @Test
