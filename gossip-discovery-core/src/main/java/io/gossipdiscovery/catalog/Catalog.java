@@ -1,6 +1,7 @@
 package io.gossipdiscovery.catalog;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The services of the cluster, as a node knows them at one moment. Immutable, and reading does no
@@ -16,7 +17,9 @@ public interface Catalog {
     long version();
 
     /**
-     * Returns the sorted names of the services that have live or {@linkplain #lost lost} instances.
+     * Returns the sorted names of the services that have live, {@linkplain #lost lost} or
+     * {@linkplain #remote remote} instances. Leaves out names such as {@code orders--us} that are
+     * imported only for fail-over, so that a gateway does not get a second route to the service.
      */
     List<String> services();
 
@@ -24,6 +27,9 @@ public interface Catalog {
      * Returns the instances of a service that run on live nodes, and then the {@linkplain
      * HeldInstances held} ones, whatever their status. The order is the same on all nodes. Later
      * catalogs return the same list object until it changes.
+     *
+     * <p>With several {@linkplain Site sites}, {@code orders--us} has the imports from the site
+     * {@code us}. The name of the {@linkplain #home own site} gives the same as the plain name.
      *
      * @param service the name, in any case. If it is unknown, the list is empty
      */
@@ -41,4 +47,20 @@ public interface Catalog {
      * @param service the name, in any case. If it is unknown, the list is empty
      */
     List<CatalogEntry> lost(String service);
+
+    /**
+     * Returns the instances of other sites to which a service fails over, in the order of the
+     * sites. They have the plain name of the service, and the site at the end of their id. The
+     * order within a site differs between nodes. Later catalogs return the same list object until
+     * it changes.
+     *
+     * @param service the name, in any case. For a name with a site, the list is empty
+     */
+    List<CatalogEntry> remote(String service);
+
+    /** Returns the other sites in the order of fail-over. Empty if this site has no link node. */
+    List<Site> sites();
+
+    /** Returns the name that the link nodes give this site. Empty if there is no link node. */
+    Optional<String> home();
 }

@@ -15,7 +15,8 @@ import java.util.Optional;
  * @param node the node that runs or holds the instance
  * @param status SUSPECT if that node is {@linkplain Member#isUnresponsive unresponsive}, DEAD if it
  *     is {@linkplain Catalog#lost lost}, otherwise ALIVE. A held instance has the status and {@code
- *     isFlapping} of its node only if it runs {@linkplain Holding#BESIDE beside} it
+ *     isFlapping} of its node only if it runs {@linkplain Holding#BESIDE beside} it. An import is
+ *     SUSPECT if its site is not linked, or if it is an orphan
  * @param isFlapping whether that node has failed and come back several times
  * @param instance what that node has announced
  * @param hold empty if the instance is the node's own
@@ -33,8 +34,9 @@ public record CatalogEntry(
      * @param holding where the process runs
      * @param claim grows with each change of the instance, but not if another node takes it over
      * @param isOrphan whether the node has died, left or restarted, and no other holds the instance
+     * @param site the other {@link Site} in which the instance runs; empty if it runs in this one
      */
-    public record Hold(Holding holding, long claim, boolean isOrphan) {}
+    public record Hold(Holding holding, long claim, boolean isOrphan, Optional<String> site) {}
 
     /** Creates the entry of a node's own instance. */
     public CatalogEntry(NodeId node, MemberStatus status, boolean isFlapping, Instance instance) {
@@ -49,6 +51,11 @@ public record CatalogEntry(
     /** Returns whether the instance is held, and its node has died, left or restarted. */
     public boolean isOrphan() {
         return hold.isPresent() && hold.get().isOrphan();
+    }
+
+    /** Returns the other {@link Site} in which the instance runs; empty if it runs in this one. */
+    public Optional<String> site() {
+        return hold.isPresent() ? hold.get().site() : Optional.empty();
     }
 
     /** Returns whether the instance's status is {@code UP}. */

@@ -2,6 +2,7 @@ package io.gossipdiscovery.catalog;
 
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.SiteLink;
 
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +31,8 @@ public interface HeldInstances {
      * Announces an instance, in place of any copy with the same service and id on any node. If the
      * copy of another node is equal, both nodes hold it.
      *
-     * @throws IllegalArgumentException if this node would hold more than 2,048 instances or 440 KB
+     * @throws IllegalArgumentException if this node would hold more than 2,048 instances or 440 KB,
+     *     or if the service has the reserved name {@code links.invalid}
      * @throws IllegalStateException if this node has left or is closed
      */
     void hold(Instance instance, Holding holding);
@@ -52,6 +54,16 @@ public interface HeldInstances {
      * Returns this node's copy. Empty if another node has since changed or withdrawn the instance.
      */
     Optional<Instance> get(Instance.Key key);
+
+    /**
+     * Announces the state of this node's link to another {@link Site}, in place of the last one.
+     * The held instances whose service ends in that site's name then count as its imports. Call it
+     * before you hold the first of them, and report LINKED only after you hold all.
+     *
+     * @throws IllegalArgumentException if this node would have more than 64 links, or has no room
+     * @throws IllegalStateException if this node has left or is closed
+     */
+    void announce(SiteLink link);
 
     /** Returns all copies of this node, sorted by service and id. */
     List<Instance> all();

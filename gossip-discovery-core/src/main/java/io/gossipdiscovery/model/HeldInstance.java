@@ -1,5 +1,7 @@
 package io.gossipdiscovery.model;
 
+import io.gossipdiscovery.internal.common.Limits;
+
 import java.util.Comparator;
 
 /**
@@ -14,6 +16,11 @@ public record HeldInstance(Instance instance, Holding holding, long claim, boole
     /** The order of held instances in {@link NodeMetadata#held}: by service, then by id. */
     public static final Comparator<Instance.Key> ORDER =
             Comparator.comparing(Instance.Key::service).thenComparing(Instance.Key::id);
+
+    /** Returns whether this is no instance of a service, but the record of a {@link SiteLink}. */
+    public boolean isLink() {
+        return instance.service().equalsIgnoreCase(Limits.LINK_SERVICE);
+    }
 
     /** Returns the service and id of the instance. */
     public Instance.Key key() {

@@ -68,6 +68,12 @@ public final class Instance {
         this.metadata = metadata;
     }
 
+    private static String checkService(String service) {
+        Limits.checkName("the service name", service);
+        checkUrlPart("the service name", service, UrlParts::isServiceName);
+        return service;
+    }
+
     private static String checkHost(String service, String host) {
         checkUrlPart(
                 "the host of " + service, Limits.checkName("the host", host), UrlParts::isHost);
@@ -130,12 +136,8 @@ public final class Instance {
      * @param port 0 to 65535; 0 if the instance has no port
      */
     public static Instance of(String service, String id, String host, int port) {
-        checkUrlPart(
-                "the service name",
-                Limits.checkName("the service name", service),
-                UrlParts::isServiceName);
         return new Instance(
-                service,
+                checkService(service),
                 Limits.checkName("the instance id", id),
                 checkHost(service, host),
                 checkPort(port),
@@ -183,6 +185,12 @@ public final class Instance {
     /** Returns additional facts for callers. The map cannot be changed. */
     public SortedMap<String, String> metadata() {
         return metadata;
+    }
+
+    /** Returns a copy with another name of the service. */
+    public Instance withService(String service) {
+        return new Instance(
+                checkService(service), id, host, port, secure, status, version, metadata);
     }
 
     /** Returns a copy with another id. */

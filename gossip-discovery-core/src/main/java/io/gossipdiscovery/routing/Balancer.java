@@ -6,6 +6,7 @@ import io.gossipdiscovery.routing.CallHistory.Target;
 import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -14,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
  * Chooses the instance for one call, from what this caller has seen of its earlier calls.
@@ -41,6 +43,9 @@ import java.util.function.Function;
  * of an old one. Together, new instances leave the others at most the work of one instance, or of a
  * quarter of all.
  *
+ * <p>If the instances are in several sites, the balancer first {@linkplain #drawSite draws a site}.
+ * It compares an instance only with those of the same site, because distance makes it slower.
+ *
  * <p>Thread-safe. There is no lock that calls to different instances share. Each {@code nowNanos}
  * is the current time on one monotonic clock, such as {@link System#nanoTime}.
  */
@@ -58,6 +63,9 @@ public final class Balancer {
      * The part of a service's capacity that warm-up may hold back, if that is above one instance.
      */
     private static final double MAX_HELD_BACK = 0.25;
+
+    /** What a sick instance counts for the share of its site. Its few calls show a recovery. */
+    private static final double SICK_WEIGHT = 0.1;
 
     private final long warmUpNanos;
     private final DoubleSupplier random;
@@ -115,7 +123,43 @@ public final class Balancer {
      * the one that had its address. The instances of the first update are not new.
      */
     public void update(Catalog catalog, String service, long nowNanos) {
-        service(service.toLowerCase(Locale.ROOT), nowNanos).update(catalog.all(service), nowNanos);
+        service(service.toLowerCase(Locale.ROOT), nowNanos)
+                .update(catalog.all(service), catalog.remote(service), nowNanos);
+    }
+
+    /**
+     * Returns those of the instances that are in the site for the next call. The share of a site is
+     * its part of the list, in which a {@linkplain #isSick sick} instance counts only a tenth.
+     * {@link #choose} does this by itself. It needs {@link #update} to know the sites.
+     *
+     * @param instances those that may get the call, for example {@link Route#instances}
+     */
+    public <T> List<T> drawSite(List<T> instances, Function<T, Target> target, long nowNanos) {
+        ServiceCalls service =
+                instances.size() < 2
+                        ? null
+                        : services.get(target.apply(instances.get(0)).service());
+        if (service == null || !service.hasRemote()) {
+            return instances;
+        }
+        String[] sites = new String[instances.size()];
+        double[] sums = new double[sites.length];
+        double sum = 0;
+        for (int i = 0; i < sites.length; i++) {
+            InstanceCalls calls = callsTo(target.apply(instances.get(i)), nowNanos);
+            sites[i] = calls.site;
+            sum += calls.isSick(nowNanos) ? SICK_WEIGHT : 1;
+            sums[i] = sum;
+        }
+        if (Arrays.stream(sites).allMatch(sites[0]::equals)) {
+            return instances;
+        }
+        int found = Arrays.binarySearch(sums, service.nextDraw() * sum);
+        String site = sites[found < 0 ? -found - 1 : found];
+        return IntStream.range(0, sites.length)
+                .filter(i -> sites[i].equals(site))
+                .mapToObj(instances::get)
+                .toList();
     }
 
     /**
@@ -125,6 +169,10 @@ public final class Balancer {
      * @throws IllegalArgumentException if the list is empty
      */
     public <T> T choose(List<T> instances, Function<T, Target> target, long nowNanos) {
+        return chooseInSite(drawSite(instances, target, nowNanos), target, nowNanos);
+    }
+
+    private <T> T chooseInSite(List<T> instances, Function<T, Target> target, long nowNanos) {
         int size = instances.size();
         if (size == 0) {
             throw new IllegalArgumentException("There is no instance to choose");

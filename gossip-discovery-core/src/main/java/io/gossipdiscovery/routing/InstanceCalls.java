@@ -31,6 +31,9 @@ final class InstanceCalls {
     /** When the warm-up began, or null if the instance has none. */
     volatile @Nullable Long newSinceNanos;
 
+    /** The other site in which the instance runs, or an empty text. */
+    volatile String site = "";
+
     volatile double lastTurn;
     volatile long usedNanos;
 
@@ -72,7 +75,7 @@ final class InstanceCalls {
 
     /** Returns how many times worse than its siblings the instance is: at least 1. */
     double factor(double warmth, long nowNanos) {
-        return averages.factor(service.reference(nowNanos), warmth, nowNanos);
+        return averages.factor(service.reference(site, nowNanos), warmth, nowNanos);
     }
 
     /** Remembers how the latest choice has treated the instance. */
@@ -122,7 +125,7 @@ final class InstanceCalls {
         call.hasEnded = true;
         boolean isLate = !running.remove(call);
         if (outcome != Outcome.IGNORED) {
-            Reference reference = service.reference(nowNanos);
+            Reference reference = service.reference(site, nowNanos);
             unanswered = outcome.hasFailed() && isLate ? unanswered : 0;
             if (!isLate || outcome.hasFailed()) { // else expire() has judged its time
                 averages = averages.next(outcome, nowNanos - call.startNanos, reference, nowNanos);
@@ -145,7 +148,7 @@ final class InstanceCalls {
             // If a later call has its answer, this one is a long poll, or has been cancelled.
             if (!call.hasEnded && call.number > answered) {
                 unanswered = Math.min(unanswered + 1, MAX_UNANSWERED);
-                Reference reference = service.reference(nowNanos);
+                Reference reference = service.reference(site, nowNanos);
                 averages =
                         averages.next(Outcome.SUCCESS, MAX_RUNNING_NANOS, reference, call.endNanos);
             }
@@ -169,7 +172,10 @@ final class InstanceCalls {
         State state = isNew && isHeldBack ? State.WARMING_UP : State.NORMAL;
         Duration avoidedFor = Duration.ZERO;
         if (isWorse && since != null) {
-            state = latest.isMainlySlow(service.reference(nowNanos)) ? State.SLOW : State.FAILING;
+            state =
+                    latest.isMainlySlow(service.reference(site, nowNanos))
+                            ? State.SLOW
+                            : State.FAILING;
             avoidedFor = Duration.ofNanos(Math.max(0, nowNanos - since));
         }
         double own = recent.at(nowNanos);

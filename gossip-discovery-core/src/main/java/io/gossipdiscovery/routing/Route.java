@@ -1,34 +1,53 @@
 package io.gossipdiscovery.routing;
 
+import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.model.Instance;
 
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The instances of a service that get calls, and the reason for each one that is left out.
  * Immutable. A {@link Router} returns the same object while nothing changes.
  */
 public final class Route {
-    static final Route EMPTY = new Route(List.of(), Map.of(), false);
+    static final Route EMPTY = new Route(List.of(), Map.of(), Map.of(), false, Optional.empty());
 
     private final List<CatalogEntry> entries;
     private final List<Instance> instances;
     private final Map<CatalogEntry, Reason> leftOut;
+    private final Map<CatalogEntry, Reason> remoteLeftOut;
     private final boolean isFallback;
+    private final Optional<FailOver> failOver;
     private final List<CatalogEntry> needed;
 
-    Route(List<CatalogEntry> entries, Map<CatalogEntry, Reason> leftOut, boolean isFallback) {
+    Route(
+            List<CatalogEntry> entries,
+            Map<CatalogEntry, Reason> leftOut,
+            Map<CatalogEntry, Reason> remoteLeftOut,
+            boolean isFallback,
+            Optional<FailOver> failOver) {
         this.entries = List.copyOf(entries);
         this.instances = entries.stream().map(CatalogEntry::instance).toList();
         this.leftOut = Collections.unmodifiableMap(leftOut);
+        this.remoteLeftOut = Collections.unmodifiableMap(remoteLeftOut);
         this.isFallback = isFallback;
-        List<CatalogEntry> ejected =
-                leftOut.keySet().stream().filter(it -> leftOut.get(it) == Reason.EJECTED).toList();
+        this.failOver = failOver;
+        List<CatalogEntry> ejected = ejected(leftOut).toList();
         int avoided = ejected.size() + Collections.frequency(leftOut.values(), Reason.FLAPPING);
-        this.needed = isFallback || avoided > entries.size() ? ejected : List.of();
+        if (isFallback) {
+            needed = Stream.concat(ejected.stream(), ejected(remoteLeftOut)).toList();
+        } else {
+            needed = failOver.isPresent() || avoided > entries.size() ? ejected : List.of();
+        }
+    }
+
+    private static Stream<CatalogEntry> ejected(Map<CatalogEntry, Reason> leftOut) {
+        return leftOut.keySet().stream().filter(it -> leftOut.get(it) == Reason.EJECTED);
     }
 
     /** Why an instance gets no calls. Later versions may add reasons. */
@@ -50,7 +69,11 @@ public final class Route {
         /** The node of the instance is dead because it did not reply. It is only a last resort. */
         LOST("its node was declared dead"),
         /** The caller could not connect to the instance. */
-        EJECTED("this application could not connect to it");
+        EJECTED("this application could not connect to it"),
+        /** The instance runs in another site, which is not linked now. It is only a last resort. */
+        SITE_SILENT("its site is silent"),
+        /** The instance runs in another site, and the service has enough nearer ones. */
+        STANDBY("it runs in another site, and is not needed now");
 
         private final String text;
 
@@ -64,7 +87,11 @@ public final class Route {
         }
     }
 
-    /** Returns the instances to call, in the order of the catalog. Empty if there is none. */
+    /**
+     * Returns the instances to call, in the order of the catalog. Empty if there is none. Each
+     * should get an equal part of the calls, so the ingress of another site may be listed several
+     * times, with different ids.
+     */
     public List<Instance> instances() {
         return instances;
     }
@@ -80,8 +107,21 @@ public final class Route {
     }
 
     /**
+     * Returns each {@linkplain Catalog#remote remote} instance that gets no calls, and why. {@link
+     * #leftOut} does not have them.
+     */
+    public Map<CatalogEntry, Reason> remoteLeftOut() {
+        return remoteLeftOut;
+    }
+
+    /** Returns which calls go to {@linkplain Catalog#remote remote} instances. Empty if none do. */
+    public Optional<FailOver> failOver() {
+        return failOver;
+    }
+
+    /**
      * Returns whether the instances are called only because there are no better ones. They are then
-     * suspect, draining, lost, or have failed.
+     * suspect, draining, lost, in a silent site, or have failed.
      */
     public boolean isFallback() {
         return isFallback;

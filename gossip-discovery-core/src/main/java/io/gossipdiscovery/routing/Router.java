@@ -9,12 +9,13 @@ import io.gossipdiscovery.routing.Route.Reason;
 import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
@@ -35,34 +36,41 @@ import java.util.function.Predicate;
  *   <li>{@code DRAINING} instances, first those on nodes that reply
  *   <li>instances to which a call has just failed
  *   <li>{@linkplain Catalog#lost lost} instances, unless they are ejected or have refused
+ *   <li>instances of a silent site
  *   <li>ejected instances
  * </ol>
  *
  * <p>An instance in the first group has a <em>penalty</em> if its node is flapping, or if it is
  * ejected but connects again. Such instances are left out, unless they are more than half of the
- * group.
+ * group in their site.
+ *
+ * <p>If the group has {@linkplain Catalog#remote remote} instances, {@link FailOver} says which of
+ * them get calls.
  *
  * <p>Thread-safe, and takes no lock while nothing changes. Each {@code with} method returns a new
  * router. Keep it, because it remembers its routes.
  */
 public final class Router {
-    /** The cache is cleared once it holds more than this many services that no longer exist. */
+    /** The cache is cleared once it holds this many routes more than two for each service. */
     private static final int MAX_OUTDATED = 64;
 
     private final Predicate<Instance> filter;
     private final CallHistory history;
     private final boolean needsPort;
+    private final boolean failsOver;
     private final Map<String, Cached> cache = new ConcurrentHashMap<>();
 
-    private Router(Predicate<Instance> filter, CallHistory history, boolean needsPort) {
+    private Router(
+            Predicate<Instance> filter, CallHistory history, boolean needsPort, boolean failsOver) {
         this.filter = filter;
         this.history = history;
         this.needsPort = needsPort;
+        this.failsOver = failsOver;
     }
 
     /** Creates a router without filters, which knows nothing about earlier calls. */
     public static Router create() {
-        return new Router(instance -> true, new CallHistory(Duration.ZERO), true);
+        return new Router(instance -> true, new CallHistory(Duration.ZERO), true, true);
     }
 
     /**
@@ -73,17 +81,22 @@ public final class Router {
      *     exceptions
      */
     public Router withFilter(Predicate<Instance> filter) {
-        return new Router(this.filter.and(filter), history, needsPort);
+        return new Router(this.filter.and(filter), history, needsPort, failsOver);
     }
 
     /** Returns a router that avoids the instances to which the caller could not connect. */
     public Router withCallHistory(CallHistory history) {
-        return new Router(filter, history, needsPort);
+        return new Router(filter, history, needsPort, failsOver);
     }
 
     /** Returns a router that keeps instances without a port, for lists that nobody calls. */
     public Router withInstancesWithoutPort() {
-        return new Router(filter, history, false);
+        return new Router(filter, history, false, failsOver);
+    }
+
+    /** Returns a router that does not replace missing instances by those of other sites. */
+    public Router withoutFailOver() {
+        return new Router(filter, history, needsPort, false);
     }
 
     /**
@@ -96,14 +109,15 @@ public final class Router {
     public Route route(Catalog catalog, String service, long nowNanos) {
         List<CatalogEntry> live = catalog.all(service);
         List<CatalogEntry> lost = catalog.lost(service);
-        if (live.isEmpty() && lost.isEmpty()) {
+        List<CatalogEntry> remote = failsOver ? catalog.remote(service) : List.of();
+        if (live.isEmpty() && lost.isEmpty() && remote.isEmpty()) {
             return Route.EMPTY;
         }
-        String name = (live.isEmpty() ? lost : live).get(0).instance().service();
+        String name = service.toLowerCase(Locale.ROOT);
         long version = history.version(); // read first, so that a later change is noticed
         Cached last = cache.get(name);
         // Compare by identity: the catalog reuses a list until an instance changes.
-        if (last != null && (last.live != live || last.lost != lost)) {
+        if (last != null && (last.live != live || last.lost != lost || last.remote != remote)) {
             last = null;
         }
         if (last != null && last.isValid(version, nowNanos)) {
@@ -111,7 +125,7 @@ public final class Router {
         }
         Map<CatalogEntry, Group> groups = new LinkedHashMap<>();
         long validNanos = Long.MAX_VALUE;
-        for (List<CatalogEntry> entries : List.of(live, lost)) {
+        for (List<CatalogEntry> entries : List.of(live, lost, remote)) {
             for (CatalogEntry entry : entries) {
                 CallHistory.State calls = history.stateOf(entry);
                 groups.put(
@@ -122,18 +136,19 @@ public final class Router {
                 }
             }
         }
-        Route route = decide(groups);
-        if (cache.size() > catalog.services().size() + MAX_OUTDATED) {
+        Route route = decide(groups, remote.isEmpty() ? 1 : FailOver.needed(live), remote);
+        if (cache.size() > 2 * catalog.services().size() + MAX_OUTDATED) {
             cache.clear();
         }
-        cache.put(name, new Cached(live, lost, version, nowNanos, validNanos, route));
+        cache.put(name, new Cached(live, lost, remote, version, nowNanos, validNanos, route));
         return route;
     }
 
     private boolean isAccepted(CatalogEntry entry, @Nullable Cached last) {
         return last == null
                 ? filter.test(entry.instance())
-                : last.route.leftOut().get(entry) != Reason.FILTERED;
+                : last.route.leftOut().get(entry) != Reason.FILTERED
+                        && last.route.remoteLeftOut().get(entry) != Reason.FILTERED;
     }
 
     private Group group(CatalogEntry entry, CallHistory.State calls, long nowNanos) {
@@ -159,6 +174,9 @@ public final class Router {
         if (calls.isAvoided()) {
             return Group.CALL_FAILED;
         }
+        if (entry.status() == MemberStatus.SUSPECT && entry.site().isPresent()) {
+            return Group.SITE_SILENT;
+        }
         if (entry.status() == MemberStatus.SUSPECT) {
             return entry.isUp() ? Group.SUSPECT : Group.DRAINING_AND_SUSPECT;
         }
@@ -171,32 +189,55 @@ public final class Router {
         return entry.isFlapping() ? Group.FLAPPING : Group.HEALTHY;
     }
 
-    private static Route decide(Map<CatalogEntry, Group> groups) {
-        long penalised = groups.values().stream().filter(Group::isPenalty).count();
-        if (penalised > Collections.frequency(groups.values(), Group.HEALTHY)) {
-            groups.replaceAll((entry, group) -> group.isPenalty() ? Group.HEALTHY : group);
-        }
+    private static Route decide(
+            Map<CatalogEntry, Group> groups, int needed, List<CatalogEntry> remote) {
+        limitPenalties(groups);
         Group best =
                 groups.values().stream()
                         .filter(Group::mayBeCalled)
                         .min(Comparator.naturalOrder())
                         .orElse(Group.HEALTHY);
-        List<CatalogEntry> called = new ArrayList<>();
+        List<CatalogEntry> called =
+                FailOver.select(
+                        groups.keySet().stream().filter(it -> groups.get(it) == best).toList(),
+                        needed);
+        called.forEach(groups::remove);
         Map<CatalogEntry, Reason> leftOut = new LinkedHashMap<>();
+        groups.forEach((entry, group) -> leftOut.put(entry, group.reason));
+        Map<CatalogEntry, Reason> remoteLeftOut = new LinkedHashMap<>();
+        for (CatalogEntry entry : remote) {
+            Reason reason = leftOut.remove(entry);
+            if (reason != null) {
+                remoteLeftOut.put(entry, reason);
+            }
+        }
+        return new Route(
+                called,
+                leftOut,
+                remoteLeftOut,
+                best != Group.HEALTHY,
+                remote.isEmpty() ? Optional.empty() : FailOver.of(called, needed));
+    }
+
+    /** Drops the penalties in each site in which more instances have one than not. */
+    private static void limitPenalties(Map<CatalogEntry, Group> groups) {
+        Map<Optional<String>, Integer> excess = new HashMap<>();
         groups.forEach(
                 (entry, group) -> {
-                    if (group == best || group.reason == null) {
-                        called.add(entry);
-                    } else {
-                        leftOut.put(entry, group.reason);
+                    if (group.isPenalty() || group == Group.HEALTHY) {
+                        excess.merge(entry.site(), group.isPenalty() ? 1 : -1, Integer::sum);
                     }
                 });
-        return new Route(called, leftOut, best != Group.HEALTHY);
+        groups.replaceAll(
+                (entry, group) ->
+                        group.isPenalty() && excess.getOrDefault(entry.site(), 0) > 0
+                                ? Group.HEALTHY
+                                : group);
     }
 
     /** The groups of instances, best first. Those after {@link #EJECTED} never get a call. */
     private enum Group {
-        HEALTHY(null),
+        HEALTHY(Reason.STANDBY),
         FLAPPING(Reason.FLAPPING),
         CONNECTS_AGAIN(Reason.EJECTED),
         SUSPECT(Reason.SUSPECT),
@@ -204,6 +245,7 @@ public final class Router {
         DRAINING_AND_SUSPECT(Reason.SUSPECT),
         CALL_FAILED(Reason.CALL_FAILED),
         LOST(Reason.LOST),
+        SITE_SILENT(Reason.SITE_SILENT),
         LOST_AND_CALL_FAILED(Reason.CALL_FAILED),
         EJECTED(Reason.EJECTED),
         LOST_AND_EJECTED(Reason.EJECTED),
@@ -212,9 +254,10 @@ public final class Router {
         NOT_UP(Reason.NOT_UP),
         FILTERED(Reason.FILTERED);
 
-        final @Nullable Reason reason;
+        /** Why an instance of this group gets no calls, if it gets none. */
+        final Reason reason;
 
-        Group(@Nullable Reason reason) {
+        Group(Reason reason) {
             this.reason = reason;
         }
 
@@ -235,6 +278,7 @@ public final class Router {
     private record Cached(
             List<CatalogEntry> live,
             List<CatalogEntry> lost,
+            List<CatalogEntry> remote,
             long historyVersion,
             long sinceNanos,
             long validNanos,

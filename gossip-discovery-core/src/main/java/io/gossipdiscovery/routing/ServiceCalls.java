@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.DoubleSupplier;
+import java.util.stream.Stream;
 
 /** The calls to the instances of one service. Thread-safe. Locks only if the catalog changes. */
 final class ServiceCalls {
@@ -28,34 +29,38 @@ final class ServiceCalls {
     /** An instance that is not in the catalog is forgotten after this time without a call. */
     private static final long REMEMBERED_NANOS = TimeUnit.MINUTES.toNanos(10);
 
+    /** 2^64 divided by the golden ratio. Its multiples spread evenly, and have no period. */
+    private static final long GOLDEN_STEP = 0x9E3779B97F4A7C15L;
+
     private final DoubleSupplier random;
     private final Map<Target, InstanceCalls> instances = new ConcurrentHashMap<>();
     private final AtomicLong turns = new AtomicLong();
-    private final AtomicLong referenceNanos;
+    private final AtomicLong draws = new AtomicLong();
+    private final Map<String, SiteReference> references = new ConcurrentHashMap<>();
     private final AtomicReference<RecentCalls> recent = new AtomicReference<>(RecentCalls.NONE);
-    private volatile Reference reference = Reference.NONE;
     private volatile @Nullable List<CatalogEntry> entries;
+    private volatile List<CatalogEntry> remote = List.of();
     private volatile Set<Target> listed = Set.of();
     private volatile long updatedNanos;
     private volatile long sweptNanos;
 
     ServiceCalls(DoubleSupplier random, long nowNanos) {
         this.random = random;
-        this.referenceNanos = new AtomicLong(nowNanos);
         this.sweptNanos = nowNanos;
     }
 
-    void update(List<CatalogEntry> latest, long nowNanos) {
+    void update(List<CatalogEntry> latest, List<CatalogEntry> latestRemote, long nowNanos) {
         // Compare by identity: the catalog reuses a list until an instance changes.
-        if (entries != latest) {
-            replaceEntries(latest, nowNanos);
+        if (entries != latest || remote != latestRemote) {
+            replaceEntries(latest, latestRemote, nowNanos);
         }
         updatedNanos = nowNanos;
     }
 
-    private synchronized void replaceEntries(List<CatalogEntry> latest, long nowNanos) {
+    private synchronized void replaceEntries(
+            List<CatalogEntry> latest, List<CatalogEntry> latestRemote, long nowNanos) {
         Set<Target> targets = new HashSet<>();
-        for (CatalogEntry entry : latest) {
+        for (CatalogEntry entry : Stream.concat(latest.stream(), latestRemote.stream()).toList()) {
             Target target = Target.of(entry.instance());
             if (!entry.isUp() || !targets.add(target)) {
                 continue;
@@ -71,9 +76,14 @@ final class ServiceCalls {
                 instances.put(target, calls);
             }
             calls.process = ProcessId.of(entry);
+            calls.site = entry.site().orElse("");
             calls.usedNanos = nowNanos;
         }
+        if (remote.isEmpty() && !latestRemote.isEmpty()) {
+            draws.set((long) (random.getAsDouble() * Long.MAX_VALUE) << 1);
+        }
         listed = targets;
+        remote = latestRemote;
         entries = latest;
     }
 
@@ -99,6 +109,7 @@ final class ServiceCalls {
             return;
         }
         sweptNanos = nowNanos;
+        references.values().removeIf(it -> nowNanos - it.computedNanos.get() > REMEMBERED_NANOS);
         instances
                 .entrySet()
                 .removeIf(
@@ -107,24 +118,40 @@ final class ServiceCalls {
                                         && !listed.contains(it.getKey()));
     }
 
+    boolean hasRemote() {
+        return !remote.isEmpty();
+    }
+
+    /** Returns a number from 0 to 1. Even a few numbers in a row are spread evenly. */
+    double nextDraw() {
+        return (draws.addAndGet(GOLDEN_STEP) >>> 11) * 0x1.0p-53;
+    }
+
     long nextTurn() {
         return turns.incrementAndGet();
     }
 
-    /** Returns what is usual for this service now. */
-    Reference reference(long nowNanos) {
-        long last = referenceNanos.get();
-        boolean isDue = nowNanos - last >= REFERENCE_NANOS || !reference.hasTime();
-        if (isDue && referenceNanos.compareAndSet(last, nowNanos)) {
-            reference =
+    /** Returns what is usual now for the instances of this service in one site. */
+    Reference reference(String site, long nowNanos) {
+        SiteReference it = references.get(site);
+        if (it == null) {
+            it = references.computeIfAbsent(site, any -> new SiteReference(nowNanos));
+        }
+        long last = it.computedNanos.get();
+        boolean isDue = nowNanos - last >= REFERENCE_NANOS || !it.reference.hasTime();
+        if (isDue && it.computedNanos.compareAndSet(last, nowNanos)) {
+            it.reference =
                     Reference.of(
                             instances.values().stream()
+                                    .filter(calls -> calls.site.equals(site))
                                     .map(InstanceCalls::averages)
-                                    .filter(it -> !it.isEmpty())
-                                    .filter(it -> nowNanos - it.lastNanos() < RECENT_NANOS)
+                                    .filter(averages -> !averages.isEmpty())
+                                    .filter(
+                                            averages ->
+                                                    nowNanos - averages.lastNanos() < RECENT_NANOS)
                                     .toList());
         }
-        return reference;
+        return it.reference;
     }
 
     void countCall(long nowNanos) {
@@ -139,5 +166,14 @@ final class ServiceCalls {
     /** Returns the number of recent calls to all instances. */
     double recentCalls(long nowNanos) {
         return Objects.requireNonNull(recent.get()).at(nowNanos);
+    }
+
+    private static final class SiteReference {
+        final AtomicLong computedNanos;
+        volatile Reference reference = Reference.NONE;
+
+        SiteReference(long nowNanos) {
+            computedNanos = new AtomicLong(nowNanos);
+        }
     }
 }

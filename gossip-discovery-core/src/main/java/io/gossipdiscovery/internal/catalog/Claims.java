@@ -30,6 +30,9 @@ public final class Claims {
     /** When each withdrawal was made, oldest first. */
     private final Map<Instance.Key, Long> withdrawnNanos = new LinkedHashMap<>();
 
+    /** Number of records of links. They do not count as instances. */
+    private int links;
+
     private int heldBytes;
     private int withdrawnBytes;
 
@@ -68,12 +71,18 @@ public final class Claims {
             return false;
         }
         boolean isReplaced = mine != null && !mine.isWithdrawn();
-        int count = byKey.size() - withdrawnNanos.size() + (isReplaced ? 0 : 1);
+        int count = byKey.size() - withdrawnNanos.size() - links;
+        int added = isReplaced ? 0 : 1;
         int bytes =
                 heldBytes
                         + size.applyAsInt(next)
                         - (mine != null && isReplaced ? size.applyAsInt(mine) : 0);
-        Limits.check("the list of held instances", count, "entries", Limits.HELD_INSTANCES);
+        if (next.isLink()) {
+            Limits.check("the list of links", links + added, "entries", Limits.LINKS);
+        } else {
+            Limits.check(
+                    "the list of held instances", count + added, "entries", Limits.HELD_INSTANCES);
+        }
         Limits.check(
                 "the list of held instances",
                 bytes,
@@ -82,6 +91,7 @@ public final class Claims {
         remove(instance.key());
         byKey.put(instance.key(), next);
         heldBytes = bytes;
+        links += next.isLink() ? 1 : 0;
         dropOldestWithdrawals();
         return true;
     }
@@ -175,6 +185,7 @@ public final class Claims {
             withdrawnBytes -= size.applyAsInt(old);
         } else {
             heldBytes -= size.applyAsInt(old);
+            links -= old.isLink() ? 1 : 0;
         }
         return true;
     }

@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -29,7 +28,7 @@ import java.util.stream.Collectors;
  * member has a copy or a withdrawal with its key.
  */
 final class HeldCatalog {
-    static final HeldCatalog EMPTY = new HeldCatalog(Map.of(), List.of(), Map.of());
+    static final HeldCatalog EMPTY = new HeldCatalog(Map.of(), List.of(), 0, null);
 
     /** The better copy first. */
     private static final Comparator<Copy> RANK =
@@ -49,6 +48,9 @@ final class HeldCatalog {
 
     /** Entries by the name of the service in lower case, sorted by id. No list is empty. */
     private final Map<String, List<CatalogEntry>> entries = new HashMap<>();
+
+    private final long seed;
+    private final SiteCatalog sites;
 
     /**
      * What one node says about one instance.
@@ -71,7 +73,9 @@ final class HeldCatalog {
         }
 
         CatalogEntry entry() {
-            var hold = new CatalogEntry.Hold(held.holding(), held.claim(), end != null);
+            var hold =
+                    new CatalogEntry.Hold(
+                            held.holding(), held.claim(), end != null, Optional.empty());
             return new CatalogEntry(
                     holder, status(), isBeside() && isFlapping, held.instance(), Optional.of(hold));
         }
@@ -81,8 +85,10 @@ final class HeldCatalog {
     private HeldCatalog(
             Map<NodeId, Member> holders,
             List<Copy> possibleOrphans,
-            Map<String, List<CatalogEntry>> earlier) {
+            long seed,
+            @Nullable HeldCatalog earlier) {
         this.holders = holders;
+        this.seed = seed;
         for (Member it : holders.values()) {
             for (HeldInstance held : it.held()) {
                 add(new Copy(it.id(), it.isUnresponsive(), it.isFlapping(), held, null));
@@ -108,10 +114,10 @@ final class HeldCatalog {
         byId.forEach(
                 (service, sorted) -> {
                     List<CatalogEntry> list = List.copyOf(sorted.values());
-                    entries.put(
-                            service,
-                            list.equals(earlier.get(service)) ? earlier.get(service) : list);
+                    List<CatalogEntry> old = earlier == null ? null : earlier.entries.get(service);
+                    entries.put(service, old != null && list.equals(old) ? old : list);
                 });
+        sites = new SiteCatalog(entries, seed, earlier == null ? null : earlier.sites);
     }
 
     private void add(Copy copy) {
@@ -123,8 +129,9 @@ final class HeldCatalog {
      *
      * @param old the earlier state of the members that have changed or are forgotten
      * @param changed the state of the members that have changed or are new
+     * @param nextSeed differs between nodes, see {@link SiteCatalog}
      */
-    HeldCatalog next(Collection<Member> old, List<Member> changed) {
+    HeldCatalog next(Collection<Member> old, List<Member> changed, long nextSeed) {
         if (old.stream().noneMatch(it -> holders.containsKey(it.id()))
                 && changed.stream().noneMatch(this::concerns)) {
             return this;
@@ -145,7 +152,7 @@ final class HeldCatalog {
                                 held -> nextOrphans.add(new Copy(it.id(), true, false, held, end)));
             }
         }
-        return new HeldCatalog(next, nextOrphans, entries);
+        return new HeldCatalog(next, nextOrphans, nextSeed, this);
     }
 
     private boolean concerns(Member member) {
@@ -156,7 +163,7 @@ final class HeldCatalog {
 
     HeldCatalog withoutOrphans(MemberCatalog.HolderEnd end) {
         List<Copy> rest = orphans.stream().filter(orphan -> orphan.end != end).toList();
-        return rest.size() == orphans.size() ? this : new HeldCatalog(holders, rest, entries);
+        return rest.size() == orphans.size() ? this : new HeldCatalog(holders, rest, seed, this);
     }
 
     /** Returns the ends of the nodes that have left orphans. */
@@ -167,17 +174,19 @@ final class HeldCatalog {
                 .toList();
     }
 
-    /** Returns the entries whose keys another catalog does not list. */
+    /** Returns the entries of this site whose keys another catalog does not list. */
     List<CatalogEntry> missingIn(HeldCatalog other) {
         List<CatalogEntry> missing = new ArrayList<>();
-        entries.forEach(
-                (service, list) -> {
-                    if (list != other.entries.get(service)) {
-                        list.stream()
-                                .filter(it -> !other.lists(it.instance().key()))
-                                .forEach(missing::add);
-                    }
-                });
+        entries()
+                .forEach(
+                        (service, list) -> {
+                            if (list != other.entries().get(service)
+                                    && !sites.isImported(service)) {
+                                list.stream()
+                                        .filter(it -> !other.lists(it.instance().key()))
+                                        .forEach(missing::add);
+                            }
+                        });
         return missing;
     }
 
@@ -187,7 +196,11 @@ final class HeldCatalog {
     }
 
     Map<String, List<CatalogEntry>> entries() {
-        return Collections.unmodifiableMap(entries);
+        return sites.held();
+    }
+
+    SiteCatalog sites() {
+        return sites;
     }
 
     /** Returns the best copy or withdrawal of a node other than {@code self}, or null. */

@@ -2,6 +2,7 @@ package io.gossipdiscovery.internal.catalog;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.Instance;
@@ -22,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -88,12 +90,34 @@ public final class MemberCatalog implements Catalog {
 
     @Override
     public List<CatalogEntry> all(String service) {
-        return find(live, service);
+        return findHere(live, service);
     }
 
     @Override
     public List<CatalogEntry> lost(String service) {
-        return lost.isEmpty() ? List.of() : find(lost, service);
+        return lost.isEmpty() ? List.of() : findHere(lost, service);
+    }
+
+    @Override
+    public List<CatalogEntry> remote(String service) {
+        Map<String, List<CatalogEntry>> remote = held.sites().remote();
+        return remote.isEmpty() ? List.of() : find(remote, service);
+    }
+
+    @Override
+    public List<Site> sites() {
+        return held.sites().sites();
+    }
+
+    @Override
+    public Optional<String> home() {
+        return held.sites().home();
+    }
+
+    private List<CatalogEntry> findHere(Map<String, List<CatalogEntry>> byKey, String service) {
+        List<CatalogEntry> found = find(byKey, service);
+        String local = found.isEmpty() ? held.sites().localName(service) : null;
+        return local == null ? found : find(byKey, local);
     }
 
     /**
@@ -116,7 +140,8 @@ public final class MemberCatalog implements Catalog {
         }
         changed.removeIf(member -> old.remove(member.id(), member)); // it has only moved
 
-        HeldCatalog nextHeld = held.next(old.values(), changed);
+        long seed = after.isEmpty() ? 0 : after.get(0).id().address().hashCode();
+        HeldCatalog nextHeld = held.next(old.values(), changed, seed);
         Edit nextOwn = new Edit(own);
         Edit nextLost = new Edit(lost);
         for (Member member : old.values()) {
@@ -193,7 +218,7 @@ public final class MemberCatalog implements Catalog {
         return with(own, held.withoutOrphans(end), lost);
     }
 
-    /** Returns the held instances that another catalog does not have. */
+    /** Returns the held instances of this site that another catalog does not have. */
     public List<CatalogEntry> heldMissingIn(MemberCatalog other) {
         return held == other.held ? List.of() : held.missingIn(other.held);
     }
@@ -211,8 +236,10 @@ public final class MemberCatalog implements Catalog {
             return this;
         }
         Map<String, List<CatalogEntry>> nextLive = merge(nextOwn, nextHeld);
-        Map<String, List<CatalogEntry>> both = new HashMap<>(nextLost);
+        Map<String, List<CatalogEntry>> both = new HashMap<>(nextHeld.sites().remote());
+        both.putAll(nextLost);
         both.putAll(nextLive);
+        both.keySet().removeIf(nextHeld.sites()::isUnlisted);
         List<String> names =
                 both.values().stream()
                         .map(entries -> entries.get(0).instance().service())

@@ -34,6 +34,12 @@ public final class Limits {
     /** Maximum number of instances that one node can hold for others, and of its withdrawals. */
     public static final int HELD_INSTANCES = 2048;
 
+    /** Maximum number of other sites to which one node has links. */
+    public static final int LINKS = 64;
+
+    /** The service whose held instances are records of links. No host has this name (RFC 6761). */
+    public static final String LINK_SERVICE = "links.invalid";
+
     /** Size of a node's held instances at which it takes no further one, in bytes. */
     public static final int FULL_HELD_BYTES = 440 * 1024;
 

@@ -2,6 +2,7 @@ package io.gossipdiscovery.internal.node;
 
 import io.gossipdiscovery.catalog.HeldInstances;
 import io.gossipdiscovery.internal.catalog.Claims;
+import io.gossipdiscovery.internal.catalog.LinkRecords;
 import io.gossipdiscovery.internal.engine.Supervisor;
 import io.gossipdiscovery.internal.swim.message.MetadataCodec;
 import io.gossipdiscovery.model.HeldInstance;
@@ -9,6 +10,7 @@ import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.NodeMetadata;
+import io.gossipdiscovery.model.SiteLink;
 
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -152,16 +154,31 @@ public final class LocalServices {
         @Override
         public synchronized void hold(Instance instance, Holding holding) {
             checkActive();
+            checkNotReserved(instance.key());
             publishIf(claims.hold(instance, holding, view.currentCatalog(), view.self()));
         }
 
         @Override
+        public synchronized void announce(SiteLink link) {
+            checkActive();
+            Instance record = LinkRecords.write(link, view.self().address());
+            publishIf(claims.hold(record, Holding.BESIDE, view.currentCatalog(), view.self()));
+        }
+
+        private static void checkNotReserved(Instance.Key key) {
+            if (LinkRecords.isRecord(key)) {
+                throw new IllegalArgumentException("the name " + key.service() + " is reserved");
+            }
+        }
+
+        @Override
         public synchronized void release(Instance.Key key) {
-            publishIf(claims.release(key));
+            publishIf(!LinkRecords.isRecord(key) && claims.release(key));
         }
 
         @Override
         public synchronized void withdraw(Instance.Key key) {
+            checkNotReserved(key);
             publishIf(claims.withdraw(key, view.currentCatalog(), view.self(), System.nanoTime()));
             expireLater();
         }
@@ -174,7 +191,7 @@ public final class LocalServices {
         @Override
         public List<Instance> all() {
             return announced().stream()
-                    .filter(it -> !it.isWithdrawn())
+                    .filter(it -> !it.isWithdrawn() && !it.isLink())
                     .map(HeldInstance::instance)
                     .toList();
         }

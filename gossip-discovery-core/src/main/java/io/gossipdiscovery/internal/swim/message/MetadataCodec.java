@@ -242,7 +242,9 @@ public final class MetadataCodec {
                 Codec group = in.nextGroup();
                 ByteBuffer part = group.remaining();
                 boolean isNew = held.put(key(group), part) == null;
-                Codec.check(isNew && left <= 2 * Limits.HELD_INSTANCES, Rejection.MALFORMED);
+                Codec.check(
+                        isNew && left <= 2 * Limits.HELD_INSTANCES + Limits.LINKS,
+                        Rejection.MALFORMED);
             }
             tail = in.remaining();
         }

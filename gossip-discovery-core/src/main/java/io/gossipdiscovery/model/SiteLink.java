@@ -1,0 +1,82 @@
+package io.gossipdiscovery.model;
+
+import io.gossipdiscovery.internal.common.Limits;
+import io.gossipdiscovery.internal.common.Printable;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.regex.Pattern;
+
+/**
+ * What a link node says about its link to another site. A <em>site</em> is a cluster among several.
+ * Immutable.
+ *
+ * @param home the name of the link node's own site
+ * @param site the name of the other site
+ * @param order the place of that site in the order of fail-over, from 0
+ * @param since when the state began, by the clock of the link node. It is only shown to people
+ * @param roundTrip the usual time for a request and its answer; zero if it is unknown
+ * @param problem what is wrong in English for people, such as "us uses another key", or an empty
+ *     text. A link that works may have a problem with one service. Cut after 200 characters
+ */
+public record SiteLink(
+        String home,
+        String site,
+        int order,
+        State state,
+        Instant since,
+        Duration roundTrip,
+        String problem) {
+
+    /** Maximum number of sites to which one node has links. */
+    public static final int MAX_LINKS = Limits.LINKS;
+
+    private static final int MAX_NAME_CHARS = 32;
+    private static final int MAX_PROBLEM_CHARS = 200;
+    private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9]*(-[a-z0-9]+)*");
+
+    /** The state of a link, best first. */
+    public enum State {
+        /** The other site has answered in the last seconds. Callers trust its instances. */
+        LINKED,
+        /** The link node has just started, and waits for its first answer. */
+        CONNECTING,
+        /** The other site does not answer. Its instances get calls only if there are no others. */
+        SILENT,
+        /** The other site has been silent for minutes. Its instances are removed. */
+        LOST,
+        /** The link node imports nothing from the other site, so it does not ask it. */
+        EXPORT_ONLY
+    }
+
+    /**
+     * Checks the values, and escapes the invisible characters of the problem.
+     *
+     * @throws IllegalArgumentException if a name is {@linkplain #isName no name of a site}, if both
+     *     are equal, or if the order or the round trip is negative
+     */
+    public SiteLink {
+        if (!isName(home) || !isName(site) || home.equals(site)) {
+            throw new IllegalArgumentException("a link needs the names of two different sites");
+        }
+        if (order < 0 || roundTrip.isNegative()) {
+            throw new IllegalArgumentException("the order or the round trip of a link is negative");
+        }
+        Objects.requireNonNull(state, "state");
+        Objects.requireNonNull(since, "since");
+        problem = Printable.escape(problem);
+        if (problem.codePointCount(0, problem.length()) > MAX_PROBLEM_CHARS) {
+            int end = problem.offsetByCodePoints(0, MAX_PROBLEM_CHARS - 3);
+            problem = problem.substring(0, end) + "...";
+        }
+    }
+
+    /**
+     * Returns whether a text can be the name of a site: up to 32 lower-case letters, digits and
+     * single hyphens, with a letter first and no hyphen last.
+     */
+    public static boolean isName(String text) {
+        return text.length() <= MAX_NAME_CHARS && NAME.matcher(text).matches();
+    }
+}
