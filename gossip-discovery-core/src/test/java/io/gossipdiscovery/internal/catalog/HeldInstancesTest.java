@@ -4,17 +4,20 @@ import static io.gossipdiscovery.internal.node.Nodes.awaitAllKnown;
 import static io.gossipdiscovery.internal.node.Nodes.awaitListed;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.NodeReader;
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.diagnostics.EndedInstance;
 import io.gossipdiscovery.internal.node.Nodes;
 import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.SiteLink;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -46,6 +49,22 @@ class HeldInstancesTest {
         assertThat(other.route("db").instances()).containsExactly(DB);
         assertThat(other.diagnostics().endedInstances()).isEmpty();
         assertThatIllegalStateException().isThrownBy(() -> holder.held().hold(DB, Holding.BESIDE));
+    }
+
+    @Test
+    void otherNodesLearnALinkAndNoHeldInstanceCanForgeOrRemoveIt() {
+        SiteLink link = Sites.link("us", SiteLink.State.LINKED);
+        holder.held().announce(link);
+        Await.until("the site is known", () -> !other.catalog().sites().isEmpty());
+        assertThat(other.catalog().sites().get(0).links())
+                .containsExactly(new Site.Link(holder.self(), true, link));
+        assertThat(holder.held().all()).isEmpty();
+
+        Instance forged =
+                LinkRecords.write(link, holder.self().address()).withService("Links.Invalid");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> other.held().hold(forged, Holding.ELSEWHERE));
+        assertThatIllegalArgumentException().isThrownBy(() -> other.held().withdraw(forged.key()));
     }
 
     @Test

@@ -1,0 +1,292 @@
+package io.gossipdiscovery.routing;
+
+import static io.gossipdiscovery.internal.catalog.Sites.imports;
+import static io.gossipdiscovery.internal.catalog.Sites.link;
+import static io.gossipdiscovery.model.SiteLink.State.LINKED;
+import static io.gossipdiscovery.model.SiteLink.State.SILENT;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.Site;
+import io.gossipdiscovery.internal.catalog.Sites;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.model.SiteLink;
+import io.gossipdiscovery.routing.Balancer.Outcome;
+import io.gossipdiscovery.routing.CallHistory.Target;
+import io.gossipdiscovery.routing.Route.Reason;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+class FailOverTest {
+    private static final long MILLI = 1_000_000;
+    private static final int LINK_NODE = 2;
+    private static final int LOCAL_NODE = 3;
+
+    private final Sites eu = new Sites(1);
+    private final CallHistory history = new CallHistory(Duration.ofSeconds(10));
+    private final Router router = Router.create().withCallHistory(history);
+    private final Balancer balancer = new Balancer(Duration.ZERO, new Random(1)::nextDouble);
+    private long now;
+
+    @Test
+    void oneLocalInstanceIsEnoughByDefault() {
+        linkBoth(LINKED, LINKED);
+        eu.run(LOCAL_NODE, local(1));
+
+        assertThat(hosts()).containsExactly("eu-1");
+        assertThat(route().failOver()).isEmpty();
+        assertThat(route().leftOut()).isEmpty();
+        assertThat(route().remoteLeftOut().values()).hasSize(4).containsOnly(Reason.STANDBY);
+    }
+
+    @Test
+    void withoutLocalInstancesTheFirstLinkedSiteGetsAllCalls() {
+        linkBoth(LINKED, LINKED);
+        assertThat(hosts()).containsExactlyInAnyOrder("us-1", "us-2");
+        assertThat(route().instances()).allMatch(it -> it.service().equals("orders"));
+        assertThat(route().failOver().orElseThrow().text())
+                .isEqualTo("none here, all calls go to us");
+        assertThat(route().isFallback()).isFalse();
+        assertThat(router.withoutFailOver().route(eu.catalog(), "orders", now).entries()).isEmpty();
+        assertThat(router.route(eu.catalog(), "orders--eu", now).entries()).isEmpty();
+
+        linkBoth(SILENT, LINKED);
+        assertThat(hosts()).containsExactlyInAnyOrder("ap-1", "ap-2");
+        assertThat(route().remoteLeftOut().values()).containsOnly(Reason.SITE_SILENT);
+
+        linkBoth(SILENT, SILENT);
+        assertThat(hosts()).containsExactlyInAnyOrder("us-1", "us-2");
+        assertThat(route().isFallback()).isTrue();
+    }
+
+    @Test
+    void aLinkedSiteIsBetterThanADoubtfulLocalInstanceAndASilentOneIsWorse() {
+        List<Runnable> doubts =
+                List.of(
+                        () -> eu.setStatus(LOCAL_NODE, MemberStatus.SUSPECT),
+                        () -> eu.run(LOCAL_NODE, local(1).withStatus(InstanceStatus.DRAINING)),
+                        () -> history.avoid(Target.of(local(1)), now));
+        for (Runnable doubt : doubts) {
+            eu.run(LOCAL_NODE, local(1));
+            doubt.run();
+
+            linkBoth(LINKED, LINKED);
+            assertThat(hosts()).containsExactlyInAnyOrder("us-1", "us-2");
+            linkBoth(SILENT, SILENT);
+            assertThat(hosts()).containsExactly("eu-1");
+        }
+    }
+
+    @Test
+    void callsLeaveWhenTheLastLocalInstanceRefusesAndReturnWhenItConnects() {
+        linkBoth(LINKED, LINKED);
+        eu.run(LOCAL_NODE, local(1));
+        CatalogEntry last = route().entries().get(0);
+
+        history.failed(last, ConnectionFailure.REFUSED, now);
+        assertThat(hosts()).containsExactlyInAnyOrder("us-1", "us-2");
+
+        now += 1000 * MILLI;
+        assertThat(history.startChecks(route(), now)).containsExactly(last);
+        history.connected(Target.of(last.instance()));
+        assertThat(hosts()).containsExactly("eu-1");
+    }
+
+    @Test
+    void aSiteThatThisCallerCannotReachIsSkipped() {
+        linkBoth(LINKED, LINKED);
+
+        route().entries().forEach(it -> history.failed(it, ConnectionFailure.TIMED_OUT, now));
+        assertThat(hosts()).containsExactlyInAnyOrder("ap-1", "ap-2");
+
+        route().entries().forEach(it -> history.failed(it, ConnectionFailure.TIMED_OUT, now));
+        assertThat(hosts()).containsExactlyInAnyOrder("us-1", "us-2");
+        assertThat(history.startChecks(route(), now + 1000 * MILLI))
+                .extracting(it -> it.instance().host())
+                .containsExactlyInAnyOrder("ap-1", "ap-2");
+    }
+
+    @Test
+    void aFilterAlsoHoldsForOtherSites() {
+        linkBoth(LINKED, LINKED);
+        Router filtered = router.withFilter(it -> !it.host().startsWith("us"));
+        filtered.route(eu.catalog(), "orders", now);
+
+        history.avoid(Target.of(local(9)), now); // the route is made again, without the filter
+
+        assertThat(filtered.route(eu.catalog(), "orders", now).failOver().orElseThrow().shares())
+                .containsOnlyKeys("ap");
+    }
+
+    @Test
+    void aRemoteInstanceStandsInForOneLocalInstanceAtMost() {
+        linkBoth(LINKED, LINKED);
+        runOfSix(1);
+        assertThat(route().failOver().orElseThrow().shares())
+                .isEqualTo(Map.of("us", 0.4, "ap", 0.4));
+
+        runOfSix(3);
+        assertThat(route().failOver().orElseThrow().text())
+                .isEqualTo("3 of 6 here, 33 % of calls go to us, 17 % of calls go to ap");
+
+        runOfSix(6);
+        assertThat(route().failOver()).isEmpty();
+    }
+
+    @Test
+    void nothingSpillsToASilentSite() {
+        linkBoth(SILENT, SILENT);
+        runOfSix(2);
+
+        assertThat(hosts()).containsExactly("eu-1", "eu-2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0", "-6", "six", "", "99999999999"})
+    void anInvalidMinimumCountsAsOne(String minimum) {
+        linkBoth(LINKED, LINKED);
+        eu.run(LOCAL_NODE, local(1).withMetadata(Map.of(Site.MIN_INSTANCES, minimum)));
+
+        assertThat(hosts()).containsExactly("eu-1");
+    }
+
+    @Test
+    void anotherSiteCannotDrawCallsByItsMetadata() {
+        var greedy =
+                Map.of(Site.FAIL_OVER, "true", Site.MIN_INSTANCES, "500", Site.INSTANCES, "500");
+        eu.hold(
+                LINK_NODE,
+                List.of(imports("us", 1).get(0).withMetadata(greedy)),
+                link("us", LINKED));
+        eu.run(LOCAL_NODE, local(1));
+
+        assertThat(hosts()).containsExactly("eu-1");
+    }
+
+    @Test
+    void callersSpreadOverAllRemoteInstances() {
+        Map<String, Integer> callers = new HashMap<>();
+        for (int self = 10; self < 210; self++) {
+            Sites caller = new Sites(self);
+            caller.hold(LINK_NODE, imports("us", 10), link("us", LINKED));
+            caller.run(LOCAL_NODE, ofSix(4));
+            router.route(caller.catalog(), "orders", now).instances().stream()
+                    .filter(it -> it.host().startsWith("us"))
+                    .forEach(it -> callers.merge(it.host(), 1, Integer::sum));
+        }
+
+        assertThat(callers.values()).hasSize(10).allMatch(it -> it > 20 && it < 60);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5})
+    void aDistantSiteGetsItsShareAlthoughItIsSlow(int here) {
+        Instance ingress =
+                imports("us", 1)
+                        .get(0)
+                        .withMetadata(Map.of(Site.FAIL_OVER, "true", Site.INSTANCES, "9"));
+        for (List<Instance> there : List.of(imports("us", 9), List.of(ingress))) {
+            eu.hold(LINK_NODE, there, link("us", LINKED));
+            runOfSix(here);
+            assertThat(route().instances())
+                    .extracting(Instance::id)
+                    .hasSize(6)
+                    .doesNotHaveDuplicates();
+
+            List<String> called = call(300, host -> host.startsWith("us") ? 85 : 5, host -> false);
+
+            assertThat(share(called, "us")).isCloseTo((6 - here) / 6.0, within(0.01));
+        }
+    }
+
+    @Test
+    void aSlowInstanceIsComparedWithThoseOfItsOwnSite() {
+        eu.hold(LINK_NODE, imports("us", 4), link("us", LINKED));
+        runOfSix(2);
+        ToIntFunction<String> millis =
+                host -> host.equals("eu-1") ? 2 : host.equals("us-1") ? 600 : 85;
+        call(500, millis, host -> false);
+
+        List<String> called = call(1000, millis, host -> false);
+
+        assertThat(share(called, "eu")).isCloseTo(1 / 3.0, within(0.01));
+        assertThat(share(called, "eu-2")).isLessThan(0.03);
+        assertThat(share(called, "us-1")).isLessThan(0.05);
+    }
+
+    @Test
+    void aSiteWhoseAnswersAreErrorsGetsFewCallsUntilItRecovers() {
+        eu.hold(LINK_NODE, imports("us", 3), link("us", LINKED));
+        runOfSix(3);
+        call(100, host -> 5, host -> host.startsWith("us"));
+        assertThat(share(call(500, host -> 5, host -> host.startsWith("us")), "us"))
+                .isLessThan(0.1);
+
+        call(3000, host -> 5, host -> false);
+
+        assertThat(share(call(500, host -> 5, host -> false), "us")).isCloseTo(0.5, within(0.02));
+    }
+
+    /** Makes one call after the other, and returns the hosts. */
+    private List<String> call(int count, ToIntFunction<String> millis, Predicate<String> fails) {
+        List<String> hosts = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            balancer.update(eu.catalog(), "orders", now);
+            Instance chosen = balancer.choose(route().instances(), Target::of, now);
+            Balancer.Call call = balancer.start(Target.of(chosen), now);
+            now += millis.applyAsInt(chosen.host()) * MILLI;
+            call.end(fails.test(chosen.host()) ? Outcome.ERROR : Outcome.SUCCESS, now);
+            hosts.add(chosen.host());
+        }
+        return hosts;
+    }
+
+    private static double share(List<String> hosts, String prefix) {
+        return hosts.stream().filter(it -> it.startsWith(prefix)).count() / (double) hosts.size();
+    }
+
+    private void linkBoth(SiteLink.State us, SiteLink.State ap) {
+        List<Instance> all =
+                Stream.concat(imports("ap", 2).stream(), imports("us", 2).stream()).toList();
+        eu.hold(LINK_NODE, all, link("us", us), link("ap", ap));
+    }
+
+    private void runOfSix(int count) {
+        eu.run(LOCAL_NODE, ofSix(count));
+    }
+
+    private static Instance[] ofSix(int count) {
+        return IntStream.rangeClosed(1, count)
+                .mapToObj(i -> local(i).withMetadata(Map.of(Site.MIN_INSTANCES, "6")))
+                .toArray(Instance[]::new);
+    }
+
+    private static Instance local(int number) {
+        return Instance.of("orders", "orders-" + number, "eu-" + number, 8080);
+    }
+
+    private Route route() {
+        return router.route(eu.catalog(), "orders", now);
+    }
+
+    private List<String> hosts() {
+        return route().instances().stream().map(Instance::host).toList();
+    }
+}
