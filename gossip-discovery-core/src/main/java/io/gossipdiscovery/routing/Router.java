@@ -51,7 +51,7 @@ import java.util.function.Predicate;
  * router. Keep it, because it remembers its routes.
  */
 public final class Router {
-    /** The cache is cleared once it holds this many routes more than two for each service. */
+    /** The cache is cleared once it holds this many routes more than there are names. */
     private static final int MAX_OUTDATED = 64;
 
     private final Predicate<Instance> filter;
@@ -137,7 +137,8 @@ public final class Router {
             }
         }
         Route route = decide(groups, remote.isEmpty() ? 1 : FailOver.needed(live), remote);
-        if (cache.size() > 2 * catalog.services().size() + MAX_OUTDATED) {
+        int imported = catalog.sites().stream().mapToInt(it -> it.services().size()).sum();
+        if (cache.size() > 2 * catalog.services().size() + imported + MAX_OUTDATED) {
             cache.clear();
         }
         cache.put(name, new Cached(live, lost, remote, version, nowNanos, validNanos, route));

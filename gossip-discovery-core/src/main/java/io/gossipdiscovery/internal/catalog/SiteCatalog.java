@@ -32,6 +32,9 @@ final class SiteCatalog {
     private final List<Site> sites;
     private final Optional<String> home;
 
+    /** Outlives the link nodes, because the ingress of this site calls names that end in it. */
+    private final Optional<String> lastHome;
+
     /**
      * The imports of one service from one site.
      *
@@ -75,6 +78,7 @@ final class SiteCatalog {
         sites = earlier != null && found.equals(earlier.sites) ? earlier.sites : List.copyOf(found);
         List<Site.Link> links = sites.stream().flatMap(it -> it.links().stream()).toList();
         home = links.isEmpty() ? Optional.empty() : Optional.of(leading(links).home());
+        lastHome = home.isPresent() || earlier == null ? home : earlier.lastHome;
         remote.replaceAll(
                 (key, list) -> same(list, earlier == null ? null : earlier.remote.get(key)));
     }
@@ -216,7 +220,7 @@ final class SiteCatalog {
      * null for other names, and for an import, which other sites must not reach through this one.
      */
     @Nullable String localName(String service) {
-        if (sites.isEmpty() || !Site.siteOf(service).equals(home)) {
+        if (lastHome.isEmpty() || !Site.siteOf(service).equals(lastHome)) {
             return null;
         }
         String key = Site.withoutSite(service).toLowerCase(Locale.ROOT);

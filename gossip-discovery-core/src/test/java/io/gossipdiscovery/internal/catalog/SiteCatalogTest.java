@@ -123,6 +123,17 @@ class SiteCatalogTest {
     }
 
     @Test
+    void theNameOfTheOwnSiteOutlivesTheLinkNodes() {
+        eu.run(3, LOCAL);
+        eu.hold(2, List.of(), link("us", LINKED));
+
+        eu.run(2);
+
+        assertThat(eu.catalog().sites()).isEmpty();
+        assertThat(eu.catalog().all("orders--eu")).hasSize(1);
+    }
+
+    @Test
     void aHeldNameWithTwoHyphensIsNoImportWithoutSuchASite() {
         eu.hold(2, imports("ap", 1), link("us", LINKED));
 
