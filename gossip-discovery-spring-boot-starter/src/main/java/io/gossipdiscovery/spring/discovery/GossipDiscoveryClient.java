@@ -69,10 +69,10 @@ public final class GossipDiscoveryClient implements DiscoveryClient {
     /** Returns the service's instances. The list is cached until one of them changes. */
     @Override
     public List<ServiceInstance> getInstances(String serviceId) {
-        return instances.of(listing.route(node.awaitCatalog(), serviceId, 0));
+        return instances.of(serviceId, listing.route(node.awaitCatalog(), serviceId, 0));
     }
 
-    /** Returns the names of the services that have live or lost instances, sorted. */
+    /** Returns the sorted names of the services that have live, lost or remote instances. */
     @Override
     public List<String> getServices() {
         return node.awaitCatalog().services();

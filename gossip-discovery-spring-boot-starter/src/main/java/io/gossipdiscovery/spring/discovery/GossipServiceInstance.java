@@ -1,5 +1,7 @@
 package io.gossipdiscovery.spring.discovery;
 
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.Instance;
 
 import org.jspecify.annotations.Nullable;
@@ -23,6 +25,12 @@ public final class GossipServiceInstance implements ServiceInstance {
     /** Metadata key for the scheme of the URI. Default is https if secure, otherwise http. */
     public static final String SCHEME = "scheme";
 
+    /**
+     * Metadata key for the other site in which an instance runs. The zone of such an instance ends
+     * in the site, as in {@code a--us}. An {@link InstanceFilter} sees neither.
+     */
+    public static final String SITE = "gossip.site";
+
     private final Instance instance;
     private final String host;
     private final URI uri;
@@ -30,10 +38,26 @@ public final class GossipServiceInstance implements ServiceInstance {
 
     /** Wraps an instance for use by Spring Cloud. */
     public GossipServiceInstance(Instance instance) {
+        this(instance, metadata(instance));
+    }
+
+    /** Wraps an instance of the catalog, which may run in {@linkplain #SITE another site}. */
+    public static GossipServiceInstance of(CatalogEntry entry) {
+        if (entry.site().isEmpty()) {
+            return new GossipServiceInstance(entry.instance());
+        }
+        String site = entry.site().get();
+        Map<String, String> metadata = new TreeMap<>(metadata(entry.instance()));
+        metadata.put(SITE, site);
+        metadata.computeIfPresent("zone", (key, zone) -> Site.nameIn(zone, site));
+        return new GossipServiceInstance(entry.instance(), Collections.unmodifiableMap(metadata));
+    }
+
+    private GossipServiceInstance(Instance instance, Map<String, String> metadata) {
         this.instance = instance;
         this.host =
                 instance.host().indexOf(':') >= 0 ? "[" + instance.host() + "]" : instance.host();
-        this.metadata = metadata(instance);
+        this.metadata = metadata;
         String scheme = scheme(metadata.getOrDefault(SCHEME, "http"), instance.secure());
         String port = instance.port() > 0 ? ":" + instance.port() : "";
         this.uri = URI.create(scheme + "://" + host + port);

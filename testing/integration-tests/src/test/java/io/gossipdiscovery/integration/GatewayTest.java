@@ -5,6 +5,13 @@ import static io.gossipdiscovery.integration.Http.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.gossipdiscovery.catalog.HeldInstances;
+import io.gossipdiscovery.catalog.Site;
+import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.SiteLink;
+import io.gossipdiscovery.spring.node.GossipNode;
+
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -26,9 +33,12 @@ import org.springframework.web.servlet.function.ServerResponse;
 
 import java.io.IOException;
 import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** Spring Cloud Gateway creates a route for each service that the discovery client finds. */
@@ -65,6 +75,43 @@ class GatewayTest {
 
         await().atMost(LIMIT).until(() -> get(gateway, "shop").statusCode() == 200);
         assertThat(get(gateway, "shop").body()).isEqualTo(Applications.port(shop));
+    }
+
+    @Test
+    void aRouteStaysDuringAFailOver() throws Exception {
+        ConfigurableApplicationContext near = applications.start("orders", ShopApplication.class);
+        try (Backend far = Backend.plain()) {
+            HeldInstances link = gateway.getBean(GossipNode.class).discovery().held();
+            link.announce(
+                    new SiteLink(
+                            "eu",
+                            "us",
+                            0,
+                            SiteLink.State.LINKED,
+                            Instant.EPOCH,
+                            Duration.ZERO,
+                            ""));
+            Instance ledger = Instance.of("ledger--us", "far", "127.0.0.1", far.port());
+            link.hold(
+                    ledger.withService("orders--us")
+                            .withMetadata(Map.of(Site.FAIL_OVER, Site.UNLISTED)),
+                    Holding.ELSEWHERE);
+            link.hold(ledger, Holding.ELSEWHERE);
+            await().atMost(LIMIT).until(() -> get(gateway, "ledger--us").statusCode() == 200);
+            await().atMost(LIMIT)
+                    .until(() -> get(gateway, "orders").body().equals(Applications.port(near)));
+            assertThat(get(gateway, "orders--us").statusCode()).isEqualTo(404);
+
+            Applications.kill(near);
+            GossipNode node = gateway.getBean(GossipNode.class);
+            await().atMost(LIMIT).until(() -> node.catalog().all("orders").isEmpty());
+            link.hold(ledger.withService("later--us"), Holding.ELSEWHERE);
+            await("newer routes")
+                    .atMost(LIMIT)
+                    .until(() -> get(gateway, "later--us").statusCode() == 200);
+
+            assertThat(get(gateway, "orders").statusCode()).isEqualTo(200);
+        }
     }
 
     @Test

@@ -45,7 +45,8 @@ final class VerifiedNamesCallers implements AutoCloseable {
     static final String URI_NAME = "gossip.discovery.security.verify.name=spiffe://shop/{service}";
     static final String DNS_NAME = "gossip.discovery.security.verify.name={service}.shop.internal";
 
-    private static final List<String> SERVICES = List.of("orders", "ORDERS", "billing");
+    private static final List<String> SERVICES =
+            List.of("orders", "ORDERS", "billing", "orders--us");
 
     final Map<String, Caller> byName = new LinkedHashMap<>();
 

@@ -123,6 +123,16 @@ class VerifiedNamesTest {
 
     @ParameterizedTest
     @MethodSource("clients")
+    void aNameWithASiteNeedsTheCertificateOfItsService(String client) throws IOException {
+        Caller caller = verifying.byName.get(client);
+        register(caller, instance("orders--us", 1, tls(Authority.BILLING)));
+        assertThat(caller.status("orders--us")).isNotEqualTo(200);
+        register(caller, instance("orders--us", 1, tls(Authority.ORDERS)));
+        assertThat(caller.status("orders--us")).isEqualTo(200);
+    }
+
+    @ParameterizedTest
+    @MethodSource("clients")
     void anInstanceWithoutTlsIsNotEvenTried(String client) throws IOException {
         Caller caller = verifying.byName.get(client);
         Backend real = tls(Authority.ORDERS);

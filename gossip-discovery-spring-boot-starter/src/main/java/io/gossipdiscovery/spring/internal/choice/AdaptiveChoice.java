@@ -2,12 +2,14 @@ package io.gossipdiscovery.spring.internal.choice;
 
 import io.gossipdiscovery.routing.Balancer;
 import io.gossipdiscovery.routing.CallHistory.Target;
+import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
 import io.gossipdiscovery.spring.internal.migration.Migration;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.Request;
+import org.springframework.cloud.client.loadbalancer.RetryableRequestContext;
 import org.springframework.cloud.loadbalancer.core.CachingServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.DelegatingServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.RetryAwareServiceInstanceListSupplier;
@@ -25,12 +27,17 @@ import java.util.stream.Stream;
  * Shortens the list that the application's suppliers have made to the one instance that gets the
  * call. Spring's round robin then takes that one. So hints, API versions, sticky sessions and
  * retries decide first, as they do without us.
+ *
+ * <p>Spring's zone preference would drop the instances of other sites. If the route has some, this
+ * class draws the site first, and prefers the zone within it. With {@code choice: round-robin}, it
+ * does only that.
  */
 final class AdaptiveChoice extends DelegatingServiceInstanceListSupplier {
     private final GossipNode node;
     private final Balancer balancer;
     private final FailedRequests failed;
     private final Migration migration;
+    private final boolean isAdaptive;
 
     /** Supplies the instances of all zones. Null unless the last filter is the zone preference. */
     private final @Nullable ServiceInstanceListSupplier allZones;
@@ -40,8 +47,10 @@ final class AdaptiveChoice extends DelegatingServiceInstanceListSupplier {
             GossipNode node,
             Balancer balancer,
             FailedRequests failed,
-            Migration migration) {
+            Migration migration,
+            boolean isAdaptive) {
         super(supplier);
+        this.isAdaptive = isAdaptive;
         this.node = node;
         this.balancer = balancer;
         this.failed = failed;
@@ -73,16 +82,19 @@ final class AdaptiveChoice extends DelegatingServiceInstanceListSupplier {
     public Flux<List<ServiceInstance>> get(Request request) {
         Flux<List<ServiceInstance>> lists = delegate.get(request);
         ServiceInstanceListSupplier wider = allZones;
-        if (wider != null) {
-            lists =
-                    lists.next()
-                            .flatMapMany(
-                                    own ->
-                                            !own.isEmpty() && own.stream().allMatch(this::isSick)
-                                                    ? wider.get(request).map(all -> widen(own, all))
-                                                    : Flux.just(own));
+        if (wider == null) {
+            return lists.map(own -> choose(own, own, request));
         }
-        return lists.map(instances -> choose(instances, request));
+        return lists.next()
+                .flatMapMany(
+                        own ->
+                                areSick(own) || !node.catalog().remote(getServiceId()).isEmpty()
+                                        ? wider.get(request).map(all -> choose(own, all, request))
+                                        : Flux.just(choose(own, own, request)));
+    }
+
+    private boolean areSick(List<ServiceInstance> instances) {
+        return isAdaptive && !instances.isEmpty() && instances.stream().allMatch(this::isSick);
     }
 
     /** Adds the instances that may do better. If the requests are at fault, none does. */
@@ -94,15 +106,50 @@ final class AdaptiveChoice extends DelegatingServiceInstanceListSupplier {
         return balancer.isSick(migration.targetOf(instance), System.nanoTime());
     }
 
+    /**
+     * Returns the instances among which round robin chooses.
+     *
+     * @param own what the application's suppliers have chosen
+     * @param all the same without the zone preference. The same object if that does not matter
+     */
     private List<ServiceInstance> choose(
-            List<ServiceInstance> instances, @Nullable Request<?> request) {
-        if (instances.isEmpty() || hasWeights(instances)) {
-            return instances;
+            List<ServiceInstance> own, List<ServiceInstance> all, @Nullable Request<?> request) {
+        if (own.isEmpty() || all == own && (!isAdaptive || hasWeights(own))) {
+            return own;
         }
         long now = System.nanoTime();
-        balancer.update(node.catalog(), getServiceId(), now);
-        List<ServiceInstance> untried = without(failed.take(request, now), instances);
-        return List.of(balancer.choose(untried, migration::targetOf, now));
+        // The calls to orders--eu count as calls to orders.
+        balancer.update(node.catalog(), migration.targetOf(own.get(0)).service(), now);
+        List<Target> tried = failed.take(request, now);
+        List<ServiceInstance> near = own;
+        if (all != own) {
+            List<ServiceInstance> site = all;
+            if (all.stream().anyMatch(ServiceInstances::isRemote)) {
+                site =
+                        balancer.drawSite(
+                                without(tried, withoutPrevious(all, request)),
+                                migration::targetOf,
+                                now);
+                near = own.stream().filter(new HashSet<>(site)::contains).toList();
+                near = near.isEmpty() ? site : near;
+            }
+            near = areSick(near) ? widen(near, site) : near;
+            if (!isAdaptive || hasWeights(near)) {
+                return near;
+            }
+        }
+        return List.of(balancer.choose(without(tried, near), migration::targetOf, now));
+    }
+
+    /** Does what Spring's retry has done to the list of the own zone. */
+    private static List<ServiceInstance> withoutPrevious(
+            List<ServiceInstance> all, @Nullable Request<?> request) {
+        if (request == null || !(request.getContext() instanceof RetryableRequestContext retry)) {
+            return all;
+        }
+        List<ServiceInstance> others =
+                all.stream().filter(it -> !it.equals(retry.getPreviousServiceInstance())).toList();
+        return others.isEmpty() ? all : others;
     }
 
     /**
@@ -122,11 +169,17 @@ final class AdaptiveChoice extends DelegatingServiceInstanceListSupplier {
         return left;
     }
 
-    /** A supplier gives an instance more weight by listing it several times. */
+    /**
+     * A supplier gives an instance more weight by listing it several times. The copies of an
+     * ingress are no weights: each has its own id.
+     */
     private boolean hasWeights(List<ServiceInstance> instances) {
-        Set<Target> seen = new HashSet<>();
+        Set<Object> seen = new HashSet<>();
         for (ServiceInstance instance : instances) {
-            if (!seen.add(migration.targetOf(instance))) {
+            if (!seen.add(
+                    ServiceInstances.isRemote(instance)
+                            ? instance
+                            : migration.targetOf(instance))) {
                 return true;
             }
         }

@@ -35,10 +35,7 @@ public final class AdaptiveChoicePostProcessor implements BeanPostProcessor {
 
     @Override
     public Object postProcessBeforeInitialization(Object bean, String name) {
-        if (!(bean instanceof RoundRobinLoadBalancer)
-                || !isSpringsDefault(name)
-                || beans.getBean(GossipDiscoveryProperties.class).loadBalancer().choice()
-                        != Choice.ADAPTIVE) {
+        if (!(bean instanceof RoundRobinLoadBalancer) || !isSpringsDefault(name)) {
             return bean;
         }
         return new RoundRobinLoadBalancer(
@@ -69,6 +66,8 @@ public final class AdaptiveChoicePostProcessor implements BeanPostProcessor {
                 beans.getBean(GossipNode.class),
                 beans.getBean(ApplicationRouting.class).balancer(),
                 beans.getBean(RunningCalls.class).failed(),
-                beans.getBean(Migration.class));
+                beans.getBean(Migration.class),
+                beans.getBean(GossipDiscoveryProperties.class).loadBalancer().choice()
+                        == Choice.ADAPTIVE);
     }
 }

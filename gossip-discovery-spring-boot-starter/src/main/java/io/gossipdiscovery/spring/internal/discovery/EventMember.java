@@ -13,6 +13,11 @@ import java.util.TreeMap;
 public final class EventMember {
     private EventMember() {}
 
+    /** Returns the node of an instance for the log, or its site if it runs in another one. */
+    public static Object where(CatalogEntry entry) {
+        return entry.site().isPresent() ? entry.site().get() : entry.node();
+    }
+
     /** A held instance gets a member with its own name, so that its holder is not blamed. */
     public static Optional<Member> of(GossipDiscovery node, CatalogEntry entry) {
         if (entry.isHeld()) {

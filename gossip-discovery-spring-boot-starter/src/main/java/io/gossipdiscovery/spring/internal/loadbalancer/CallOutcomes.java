@@ -137,6 +137,7 @@ public final class CallOutcomes implements LoadBalancerLifecycle<Object, Object,
         long now = System.nanoTime();
         if (now - last >= PROBE_INTERVAL_NANOS && probedNanos.compareAndSet(last, now)) {
             find(called)
+                    .filter(entry -> entry.site().isEmpty())
                     .map(entry -> entry.node().address())
                     .ifPresent(address -> node.running().ifPresent(it -> it.checkNow(address)));
         }
@@ -270,7 +271,7 @@ public final class CallOutcomes implements LoadBalancerLifecycle<Object, Object,
         log.atInfo()
                 .addKeyValue("instance", instance)
                 .addKeyValue("uri", uri)
-                .addKeyValue("member", entry.node())
+                .addKeyValue(entry.site().isEmpty() ? "member" : "site", EventMember.where(entry))
                 .addKeyValue("failure", exception.toString())
                 .log(
                         "Ejected {} at {} for {} s, because a call failed: {}",
@@ -278,7 +279,8 @@ public final class CallOutcomes implements LoadBalancerLifecycle<Object, Object,
                         uri,
                         time.toSeconds(),
                         exception.toString());
-        if (failure != ConnectionFailure.BROKEN) {
+        // The node of an import is a link node, which has no part in the call.
+        if (failure != ConnectionFailure.BROKEN && entry.site().isEmpty()) {
             node.running().ifPresent(running -> tell(running, entry, failure));
         }
     }
@@ -295,7 +297,10 @@ public final class CallOutcomes implements LoadBalancerLifecycle<Object, Object,
     private Optional<CatalogEntry> find(ServiceInstance called) {
         Target target = targetOf(called);
         Catalog catalog = node.catalog();
-        return Stream.of(catalog.all(target.service()), catalog.lost(target.service()))
+        return Stream.of(
+                        catalog.all(target.service()),
+                        catalog.lost(target.service()),
+                        catalog.remote(target.service()))
                 .flatMap(List::stream)
                 .filter(entry -> Target.of(entry.instance()).equals(target))
                 .findFirst();

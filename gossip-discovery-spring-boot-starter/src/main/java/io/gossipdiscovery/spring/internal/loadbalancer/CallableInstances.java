@@ -17,6 +17,8 @@ import reactor.core.publisher.Flux;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Wraps the application's discovery clients so that the load balancer gets the instances that
@@ -72,7 +74,8 @@ public final class CallableInstances {
 
     /**
      * Replaces the answer of our own client by the route for calls, which may have other instances.
-     * Any other answer comes from another registry or from the application, and only gets shorter.
+     * Any other answer comes from another registry or from the application. It only gets shorter,
+     * unless all its instances fail and the service fails over.
      */
     private List<ServiceInstance> select(String service, List<ServiceInstance> found) {
         long now = System.nanoTime();
@@ -81,11 +84,35 @@ public final class CallableInstances {
                     found.stream()
                             .filter(it -> it.getPort() != 0 && (it.isSecure() || !needsTls))
                             .toList();
-            return routing.history().withoutFailing(withPort, outcomes::targetOf, now);
+            return withPort.isEmpty() || node.catalog().remote(service).isEmpty()
+                    ? routing.history().withoutFailing(withPort, outcomes::targetOf, now)
+                    : withFailOver(service, withPort, now);
         }
-        Route route = router.route(node.catalog(), service, now);
-        outcomes.checkEjected(route, now);
-        return instances.of(route);
+        return route(service, now);
+    }
+
+    private List<ServiceInstance> route(String service, long nowNanos) {
+        Route route = router.route(node.catalog(), service, nowNanos);
+        outcomes.checkEjected(route, nowNanos);
+        return instances.of(service, route);
+    }
+
+    /** Returns the listed instances that do not fail, or else the remote ones of the route. */
+    private List<ServiceInstance> withFailOver(
+            String service, List<ServiceInstance> listed, long nowNanos) {
+        Stream<ServiceInstance> remote =
+                route(service, nowNanos).stream()
+                        .filter(ServiceInstances::isRemote)
+                        .filter(it -> !listed.contains(it));
+        List<ServiceInstance> good =
+                routing.history()
+                        .withoutFailing(
+                                Stream.concat(listed.stream(), remote).toList(),
+                                outcomes::targetOf,
+                                nowNanos);
+        List<ServiceInstance> goodListed =
+                good.stream().filter(Set.copyOf(listed)::contains).toList();
+        return goodListed.isEmpty() ? good : goodListed;
     }
 
     private record Blocking(DiscoveryClient client, CallableInstances callable)

@@ -3,7 +3,9 @@ package io.gossipdiscovery.spring.internal.migration;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.common.LruMap;
 import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.routing.FailOver;
 import io.gossipdiscovery.routing.Route;
+import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
 
 import org.jspecify.annotations.Nullable;
@@ -29,6 +31,8 @@ import java.util.Set;
  *       cache, so it can take the place of one that has ended. One that was never listed is also a
  *       last resort.
  * </ul>
+ *
+ * <p>Instances of other sites only fill the places that both registries leave empty.
  *
  * <p>Thread-safe.
  */
@@ -72,12 +76,14 @@ final class Merge {
      */
     List<ServiceInstance> of(
             String service, Twins twins, @Nullable List<ServiceInstance> theirs, long nowNanos) {
-        List<ServiceInstance> ours = converted.of(twins.route);
+        List<ServiceInstance> ours = converted.of(service, twins.route);
         Round round = new Round(service, twins, nowNanos);
         if (theirs != null) {
-            theirs.forEach(round::addTheirs);
+            // The other registry may be a bridge, which lists what the route has.
+            theirs.stream().filter(it -> !ServiceInstances.isRemote(it)).forEach(round::addTheirs);
         }
         round.addOurs(ours, theirs);
+        round.addRemote(ours);
         if (round.merged.isEmpty()) {
             return round.lastResort.isEmpty() && isForCalls ? round.ended : round.lastResort;
         }
@@ -125,14 +131,14 @@ final class Merge {
             }
         }
 
-        /** Adds the instances of the route. */
+        /** Adds the route's instances of this site. */
         void addOurs(List<ServiceInstance> ours, @Nullable List<ServiceInstance> theirs) {
             boolean hasOthers = !merged.isEmpty();
             for (int i = 0; i < ours.size(); i++) {
                 CatalogEntry entry = twins.route.entries().get(i);
                 String id = GossipId.of(entry.instance());
                 ServiceInstance their = inBoth.get(entry);
-                if (hasOthers && isStopping(entry)) {
+                if (entry.site().isPresent() || hasOthers && isStopping(entry)) {
                     continue;
                 }
                 if (their == null && id != null && !admit(id, theirs)) {
@@ -145,6 +151,32 @@ final class Merge {
                         their != null && !prefersGossip && Objects.equals(id, GossipId.of(their));
                 merged.add(useTheirs ? their : ours.get(i));
             }
+        }
+
+        void addRemote(List<ServiceInstance> ours) {
+            int needed = twins.route.failOver().map(FailOver::needed).orElse(1);
+            int places = merged.isEmpty() ? ours.size() : needed - merged.size();
+            for (int i = 0; i < ours.size(); i++) {
+                if (twins.route.entries().get(i).site().isPresent() && places-- > 0) {
+                    merged.add(ours.get(i));
+                }
+            }
+            if (merged.isEmpty()) {
+                addStandby();
+            }
+        }
+
+        /** Adds the first other site, because the other registry has taken out all local ones. */
+        private void addStandby() {
+            Map<CatalogEntry, Route.Reason> remote = twins.route.remoteLeftOut();
+            List<CatalogEntry> standby =
+                    remote.keySet().stream()
+                            .filter(it -> remote.get(it) == Route.Reason.STANDBY)
+                            .toList();
+            standby.stream()
+                    .filter(it -> it.site().equals(standby.get(0).site()))
+                    .map(GossipServiceInstance::of)
+                    .forEach(merged::add);
         }
 
         /** Decides whether an instance that registers in both, but is not listed, gets calls. */

@@ -111,6 +111,7 @@ final class MergedLists {
     }
 
     private List<ServiceInstance> merged(String service, @Nullable List<ServiceInstance> theirs) {
-        return merge.of(service, migration.awaitTwins(service), theirs, System.nanoTime());
+        Twins twins = migration.awaitTwins(service);
+        return merge.of(migration.nameInOtherRegistry(service), twins, theirs, System.nanoTime());
     }
 }

@@ -66,7 +66,7 @@ public final class MergingDiscoveryClient extends CompositeDiscoveryClient {
     private List<ServiceInstance> ask(String service) {
         List<ServiceInstance> theirs;
         try {
-            theirs = first(clients.others(), service);
+            theirs = first(clients.others(), migration.nameInOtherRegistry(service));
         } catch (RuntimeException e) {
             List<ServiceInstance> rest = lists.failed(service, e);
             if (rest.isEmpty()) {

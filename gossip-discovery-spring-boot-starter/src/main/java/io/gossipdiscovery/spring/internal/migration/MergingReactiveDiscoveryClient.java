@@ -74,7 +74,7 @@ public final class MergingReactiveDiscoveryClient extends ReactiveCompositeDisco
     }
 
     private Mono<List<ServiceInstance>> ask(String service) {
-        return first(clients.others(), service)
+        return first(clients.others(), migration.nameInOtherRegistry(service))
                 .defaultIfEmpty(List.of())
                 .map(theirs -> lists.answered(service, theirs))
                 .onErrorResume(

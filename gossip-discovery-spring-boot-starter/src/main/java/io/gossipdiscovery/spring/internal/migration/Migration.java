@@ -3,6 +3,7 @@ package io.gossipdiscovery.spring.internal.migration;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.routing.CallHistory.Target;
 import io.gossipdiscovery.routing.Route;
@@ -83,6 +84,14 @@ public final class Migration implements SmartLifecycle, AutoCloseable {
                 this,
                 new Merge(seen, prefersGossip, kept != null),
                 kept == null ? Duration.ZERO : kept);
+    }
+
+    /** Returns {@code orders} for the name with the own site, which no other registry knows. */
+    String nameInOtherRegistry(String service) {
+        Optional<String> home = node.catalog().home();
+        return home.isPresent() && home.equals(Site.siteOf(service))
+                ? Site.withoutSite(service)
+                : service;
     }
 
     Twins awaitTwins(String service) {

@@ -26,6 +26,9 @@ final class Twins {
     }
 
     private void add(CatalogEntry entry) {
+        if (entry.site().isPresent()) {
+            return; // another site may use the same addresses
+        }
         String id = GossipId.of(entry.instance());
         if (id != null) {
             byId.putIfAbsent(id, entry);

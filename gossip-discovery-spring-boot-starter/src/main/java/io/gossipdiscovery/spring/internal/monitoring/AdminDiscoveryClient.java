@@ -4,6 +4,7 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.gossipdiscovery.spring.discovery.InstanceFilter;
+import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
 import io.gossipdiscovery.spring.internal.migration.GossipId;
 import io.gossipdiscovery.spring.internal.node.DaemonThreads;
 import io.gossipdiscovery.spring.node.GossipNode;
@@ -87,6 +88,7 @@ public final class AdminDiscoveryClient implements DiscoveryClient, AutoCloseabl
     @Override
     public List<ServiceInstance> getInstances(String service) {
         List<ServiceInstance> all = new ArrayList<>(primary.getInstances(service));
+        all.removeIf(ServiceInstances::isRemote); // their own site watches them
         all.removeIf(
                 it ->
                         it instanceof GossipServiceInstance ours

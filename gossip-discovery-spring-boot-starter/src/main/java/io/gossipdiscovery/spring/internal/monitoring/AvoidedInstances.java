@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -82,7 +83,11 @@ public final class AvoidedInstances
 
     private List<InstanceFigures> read(Iterable<CatalogEntry> entries, long nowNanos) {
         List<InstanceFigures> all = new ArrayList<>();
+        Set<Target> remote = new HashSet<>();
         for (CatalogEntry entry : entries) {
+            if (entry.site().isPresent() && !remote.add(Target.of(entry.instance()))) {
+                continue; // a route may list an ingress several times
+            }
             routing.balancer()
                     .statistics(Target.of(entry.instance()), nowNanos)
                     .ifPresent(seen -> all.add(withPeriod(entry, seen, nowNanos)));
@@ -105,9 +110,12 @@ public final class AvoidedInstances
         return new InstanceFigures(entry, seen, seen.state(), seen.avoidedFor(), null);
     }
 
-    /** An instance gets fewer calls only as long as a better one can take them. */
+    /** An instance gets fewer calls only as long as a better one in its site can take them. */
     private static InstanceFigures compare(InstanceFigures own, List<InstanceFigures> callable) {
-        List<InstanceFigures> others = callable.stream().filter(it -> it != own).toList();
+        List<InstanceFigures> others =
+                callable.stream()
+                        .filter(it -> it != own && it.entry().site().equals(own.entry().site()))
+                        .toList();
         if (others.stream()
                 .allMatch(it -> own.isAvoided() ? it.isAvoided() : it.state() == own.state())) {
             return normal(own);
@@ -152,8 +160,11 @@ public final class AvoidedInstances
         Catalog catalog = node.catalog();
         List<InstanceFigures> avoided = new ArrayList<>();
         Set<Target> callable = new HashSet<>();
-        for (String service : catalog.services()) {
-            if (isCalled(catalog.all(service), nowNanos)) {
+        Set<String> services = new LinkedHashSet<>(catalog.services());
+        catalog.sites().forEach(site -> services.addAll(site.services()));
+        for (String service : services) {
+            if (isCalled(catalog.all(service), nowNanos)
+                    || isCalled(catalog.remote(service), nowNanos)) {
                 Route route = routing.router().route(catalog, service, nowNanos);
                 route.entries().forEach(it -> callable.add(Target.of(it.instance())));
                 figures(route, nowNanos).stream()
@@ -190,7 +201,9 @@ public final class AvoidedInstances
         if (it.isLasting() && (before == null || !before.last.isLasting())) {
             log.atInfo()
                     .addKeyValue("instance", name(it))
-                    .addKeyValue("member", it.entry().node())
+                    .addKeyValue(
+                            it.entry().site().isEmpty() ? "member" : "site",
+                            EventMember.where(it.entry()))
                     .log("Avoiding {} at {}: {}", name(it), address(it), it.why());
             node.running().ifPresent(running -> addEvent(running, it));
         }
@@ -199,7 +212,9 @@ public final class AvoidedInstances
     private static void logEnd(InstanceFigures last) {
         log.atInfo()
                 .addKeyValue("instance", name(last))
-                .addKeyValue("member", last.entry().node())
+                .addKeyValue(
+                        last.entry().site().isEmpty() ? "member" : "site",
+                        EventMember.where(last.entry()))
                 .log(
                         "No longer avoiding {} at {}, after {} s",
                         name(last),

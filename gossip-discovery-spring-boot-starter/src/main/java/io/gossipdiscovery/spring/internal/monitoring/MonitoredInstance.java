@@ -63,15 +63,17 @@ record MonitoredInstance(NodeId node, Instance instance, MemberStatus nodeStatus
     }
 
     /**
-     * Adds the held instances that have an actuator. Another one may be a database. They take the
-     * place of a crashed one.
+     * Adds the held instances of this site that have an actuator. Another one may be a database.
+     * They take the place of a crashed one.
      */
     private static void addHeld(Catalog catalog, List<MonitoredInstance> all) {
         List<MonitoredInstance> crashed =
                 all.stream().filter(MonitoredInstance::hasCrashed).toList();
         for (String service : catalog.services()) {
             for (CatalogEntry it : catalog.all(service)) {
-                if (it.isHeld() && it.instance().metadata().containsKey(PrometheusTargets.PORT)) {
+                if (it.isHeld()
+                        && it.site().isEmpty()
+                        && it.instance().metadata().containsKey(PrometheusTargets.PORT)) {
                     String address = address(it.instance());
                     crashed.stream()
                             .filter(other -> address(other.instance).equals(address))

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.internal.tls;
 
+import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.spring.internal.settings.InvalidGossipPropertyException;
 import io.gossipdiscovery.spring.internal.settings.VerifyProperties;
 
@@ -14,6 +15,7 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import javax.net.ssl.SSLContext;
 
@@ -103,7 +105,17 @@ public final class ServiceCertificates implements SmartInitializingSingleton {
         }
     }
 
+    /**
+     * A call to {@code orders--us} also accepts the name of {@code orders}. Only the text decides
+     * that, because members say which sites there are.
+     */
     private ServiceTls tls(SslBundle bundle, String service) {
-        return new ServiceTls(bundle, pattern.replace(SERVICE, service.toLowerCase(Locale.ROOT)));
+        String called = service.toLowerCase(Locale.ROOT);
+        return new ServiceTls(
+                bundle,
+                Stream.of(Site.withoutSite(called), called)
+                        .distinct()
+                        .map(it -> pattern.replace(SERVICE, it))
+                        .toList());
     }
 }

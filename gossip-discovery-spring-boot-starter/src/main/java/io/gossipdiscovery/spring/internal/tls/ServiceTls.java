@@ -21,7 +21,7 @@ import javax.net.ssl.X509TrustManager;
 
 /**
  * TLS for calls to one service. Accepts a server if the bundle trusts its chain, and if its
- * certificate has the name. The server's host does not matter, and wildcards do not match.
+ * certificate has one of the names. The server's host does not matter, and wildcards do not match.
  */
 final class ServiceTls extends X509ExtendedTrustManager {
     // Types of subject alternative names (RFC 5280, section 4.2.1.6).
@@ -29,12 +29,12 @@ final class ServiceTls extends X509ExtendedTrustManager {
     private static final Integer URI_NAME = 6;
 
     private final SslBundle bundle;
-    private final String name;
+    private final List<String> accepted;
     private final X509TrustManager authorities;
 
-    ServiceTls(SslBundle bundle, String name) {
+    ServiceTls(SslBundle bundle, List<String> accepted) {
         this.bundle = bundle;
-        this.name = name;
+        this.accepted = accepted;
         this.authorities =
                 Stream.of(bundle.getManagers().getTrustManagers())
                         .filter(X509TrustManager.class::isInstance)
@@ -53,7 +53,7 @@ final class ServiceTls extends X509ExtendedTrustManager {
             context.init(bundle.getManagers().getKeyManagers(), new TrustManager[] {this}, null);
             return context;
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("Cannot set up TLS for calls to " + name, e);
+            throw new IllegalStateException("Cannot set up TLS for calls to " + accepted.get(0), e);
         }
     }
 
@@ -73,11 +73,16 @@ final class ServiceTls extends X509ExtendedTrustManager {
         Collection<List<?>> names = chain[0].getSubjectAlternativeNames();
         if (names == null || names.stream().noneMatch(this::matches)) {
             // Without the server's names: the text of an exception decides about an ejection.
-            throw new CertificateException("The server's certificate lacks the name " + name);
+            throw new CertificateException(
+                    "The server's certificate lacks the name " + accepted.get(0));
         }
     }
 
     private boolean matches(List<?> typeAndValue) {
+        return accepted.stream().anyMatch(name -> matches(typeAndValue, name));
+    }
+
+    private static boolean matches(List<?> typeAndValue, String name) {
         return typeAndValue.get(1) instanceof String value
                 && (name.contains("://")
                         ? URI_NAME.equals(typeAndValue.get(0)) && name.equals(value)

@@ -1,0 +1,163 @@
+package io.gossipdiscovery.integration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.catalog.Site;
+import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.SiteLink;
+import io.gossipdiscovery.routing.CallHistory.Target;
+import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
+import io.gossipdiscovery.spring.node.GossipNode;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.cloud.client.DefaultServiceInstance;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+/** An application that still reads another registry, in a site that fails over. */
+class SitesBesideRegistryTest {
+    private final Applications applications = new Applications();
+    private final ConfigurableApplicationContext context =
+            applications.start(
+                    WebApplicationType.NONE,
+                    "caller",
+                    Application.class,
+                    "spring.cloud.discovery.reactive.enabled=false",
+                    "spring.cloud.loadbalancer.cache.enabled=false");
+    private final GossipDiscovery node = context.getBean(GossipNode.class).discovery();
+    private final OldRegistry old = context.getBean(OldRegistry.class);
+
+    @AfterEach
+    void close() {
+        applications.close();
+    }
+
+    @Test
+    void remoteInstancesFillOnlyThePlacesThatBothRegistriesLeave() {
+        node.held()
+                .announce(
+                        new SiteLink(
+                                "eu",
+                                "us",
+                                0,
+                                SiteLink.State.LINKED,
+                                Instant.EPOCH,
+                                Duration.ZERO,
+                                ""));
+        hold(
+                Instance.of("orders--us", "far", "127.0.0.1", 1)
+                        .withMetadata(
+                                Map.of(Site.FAIL_OVER, "", Site.INSTANCES, "9", "gossip-id", "x")));
+        assertThat(ids("orders")).containsExactly("far--us");
+
+        old.instances = List.of(their("old", 1)); // at the same address, but no twin
+        assertThat(ids("orders")).containsExactly("old");
+        assertThat(ids("orders--eu")).containsExactly("old");
+        assertThat(ids("orders--us")).containsExactly("far");
+
+        hold(
+                Instance.of("orders", "near", "127.0.0.1", 2)
+                        .withMetadata(Map.of(Site.MIN_INSTANCES, "3")));
+        assertThat(ids("orders")).containsExactly("old", "near", "far--us");
+
+        // Both registries list the only local instance, which has failed.
+        Instance near = Instance.of("orders", "near", "127.0.0.1", 2);
+        hold(near);
+        old.instances = List.of(their("twin", 2));
+        LoadBalancerClient balancer = context.getBean(LoadBalancerClient.class);
+        assertThat(balancer.choose("orders").getInstanceId()).isEqualTo("twin");
+        context.getBean(ApplicationRouting.class)
+                .history()
+                .avoid(Target.of(near), System.nanoTime());
+        assertThat(balancer.choose("orders").getInstanceId()).isEqualTo("far--us");
+    }
+
+    @Test
+    void callsFailOverIfTheOtherRegistryTakesOutTheLastInstance() {
+        node.held()
+                .announce(
+                        new SiteLink(
+                                "eu",
+                                "us",
+                                0,
+                                SiteLink.State.LINKED,
+                                Instant.EPOCH,
+                                Duration.ZERO,
+                                ""));
+        hold(
+                Instance.of("orders--us", "far", "127.0.0.1", 1)
+                        .withMetadata(Map.of(Site.FAIL_OVER, "")));
+        Map<String, String> id = Map.of("gossip-id", "x");
+        hold(Instance.of("orders", "near", "127.0.0.1", 2).withMetadata(id));
+        old.instances = List.of(new DefaultServiceInstance("twin", "orders", "host", 2, false, id));
+        assertThat(ids("orders")).containsExactly("twin");
+
+        old.instances = List.of();
+
+        assertThat(ids("orders")).containsExactly("far--us");
+    }
+
+    private void hold(Instance instance) {
+        node.held().hold(instance, Holding.ELSEWHERE);
+        await().atMost(Duration.ofSeconds(30))
+                .until(() -> node.route(instance.service()).instances().contains(instance));
+    }
+
+    private List<String> ids(String service) {
+        return context.getBean(DiscoveryClient.class).getInstances(service).stream()
+                .map(ServiceInstance::getInstanceId)
+                .toList();
+    }
+
+    private static ServiceInstance their(String id, int port) {
+        return new DefaultServiceInstance(id, "orders", "127.0.0.1", port, false);
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    static class Application {
+        @Bean
+        OldRegistry oldRegistry() {
+            return new OldRegistry();
+        }
+    }
+
+    static final class OldRegistry implements DiscoveryClient {
+        volatile List<ServiceInstance> instances = List.of();
+
+        @Override
+        public String description() {
+            return "old";
+        }
+
+        @Override
+        public List<ServiceInstance> getInstances(String service) {
+            return service.equals("orders") ? instances : List.of();
+        }
+
+        @Override
+        public List<String> getServices() {
+            return List.of("orders");
+        }
+
+        @Override
+        public int getOrder() {
+            return HIGHEST_PRECEDENCE;
+        }
+    }
+}
