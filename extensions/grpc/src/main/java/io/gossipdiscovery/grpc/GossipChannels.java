@@ -21,7 +21,7 @@ import java.util.Optional;
  * grpcs}. If there is no such instance, calls fail with {@code UNAVAILABLE}.
  *
  * <p>Only the credentials decide about TLS. The server's certificate must have the name of the
- * service as a DNS name.
+ * service as a DNS name: {@code ledger} for {@code gossip:///ledger--us}, too.
  */
 public final class GossipChannels {
     private GossipChannels() {}

@@ -9,9 +9,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.routing.Router;
 import io.grpc.CallOptions;
 import io.grpc.ChannelCredentials;
@@ -37,6 +40,8 @@ import java.lang.ref.WeakReference;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.KeyStore;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -78,6 +83,59 @@ class GossipChannelsTest {
 
         node.deregister(b);
         awaitTurns(channel, "a");
+    }
+
+    @Test
+    void callsFailOverAndComeBack() throws IOException {
+        Instance a = register("a");
+        node.held()
+                .announce(
+                        new SiteLink(
+                                "eu",
+                                "us",
+                                0,
+                                SiteLink.State.LINKED,
+                                Instant.EPOCH,
+                                Duration.ZERO,
+                                ""));
+        for (String far : List.of("x", "y")) {
+            node.held()
+                    .hold(
+                            instance(far, server(far))
+                                    .withService("orders--us")
+                                    .withMetadata(
+                                            Map.of(
+                                                    "scheme",
+                                                    "grpc",
+                                                    Site.FAIL_OVER,
+                                                    Site.UNLISTED)),
+                            Holding.ELSEWHERE);
+        }
+        ManagedChannel channel = build(orders());
+        ManagedChannel there = build(GossipChannels.newBuilder(node, ORDERS + "--us", PLAIN));
+        ManagedChannel here = build(GossipChannels.newBuilder(node, ORDERS + "--eu", PLAIN));
+        awaitTurns(there, "x", "y");
+        awaitTurns(here, "a");
+        awaitTurns(channel, "a");
+        assertThat(there.authority()).as("the name that TLS checks").isEqualTo("orders");
+
+        node.deregister(a);
+        awaitTurns(channel, "x", "y");
+        awaitUnavailable(here, "has no instance to call");
+
+        node.register(a.withMetadata(Map.of("scheme", "grpc", Site.MIN_INSTANCES, "3")));
+        awaitTurns(channel, "a", "x", "y");
+
+        // round_robin merges equal addresses, so an ingress counts as one instance.
+        Instance ingress = node.held().all().get(0);
+        node.held().withdraw(node.held().all().get(1).key());
+        node.held()
+                .hold(
+                        ingress.withMetadata(
+                                Map.of("scheme", "grpc", Site.FAIL_OVER, "", Site.INSTANCES, "9")),
+                        Holding.ELSEWHERE);
+        await().until(() -> node.route("orders").toString().contains("ingress"));
+        awaitTurns(channel, "a", "x");
     }
 
     @Test

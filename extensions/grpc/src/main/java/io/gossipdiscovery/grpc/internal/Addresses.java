@@ -38,7 +38,9 @@ record Addresses(List<EquivalentAddressGroup> groups, String problem, boolean is
         if (!groups.isEmpty()) {
             return new Addresses(groups.stream().distinct().toList(), "", isComplete);
         }
-        route.leftOut().forEach((entry, reason) -> reasons.add(explain(entry.instance(), reason)));
+        for (var leftOut : List.of(route.leftOut(), route.remoteLeftOut())) {
+            leftOut.forEach((entry, reason) -> reasons.add(explain(entry.instance(), reason)));
+        }
         String problem =
                 reasons.isEmpty()
                         ? "This node knows no instance with that name"

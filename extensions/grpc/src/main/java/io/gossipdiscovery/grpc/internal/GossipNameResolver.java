@@ -1,6 +1,7 @@
 package io.gossipdiscovery.grpc.internal;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.Subscription;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.NameResolver;
@@ -57,10 +58,13 @@ final class GossipNameResolver extends NameResolver {
     /**
      * Returns the name that TLS checks. It is the one that the caller has asked for. If it were the
      * instance's host, each member could answer for each service with its own certificate.
+     *
+     * <p>The servers of {@code ledger--us} have the certificate of {@code ledger}. Only the text
+     * decides that, because members say which sites there are.
      */
     @Override
     public String getServiceAuthority() {
-        return service;
+        return Site.withoutSite(service);
     }
 
     @Override
