@@ -2,10 +2,12 @@ package io.gossipdiscovery.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.internal.encryption.EncryptionKey;
+import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.test.internal.MemoryCluster;
@@ -39,6 +41,17 @@ class GossipTestClusterTest {
     void asAtFirst() {
         cluster.reset();
         assertThat(seenBy(cluster.node(0))).containsExactly("0", "1", "2", "3");
+    }
+
+    @Test
+    void aHeldInstanceDoesNotKeepTheNodesFromAgreeing() {
+        Instance held = Instance.of("ledger--us", "far", "127.0.0.1", 80);
+        cluster.node(0).held().hold(held, Holding.ELSEWHERE);
+        await().until(() -> cluster.node(1).route("ledger--us").instances().contains(held));
+
+        cluster.awaitConverged();
+
+        cluster.node(0).held().withdraw(held.key());
     }
 
     @Test

@@ -245,6 +245,9 @@ public final class MemoryCluster implements GossipTestCluster {
         var catalog = node.catalog();
         for (String service : catalog.services()) {
             for (CatalogEntry listing : catalog.all(service)) {
+                if (listing.isHeld()) {
+                    continue; // no node has registered it, for example an import
+                }
                 String suspicion = listing.status() == MemberStatus.ALIVE ? "" : " (suspect)";
                 seen.put(
                         listing.node() + " " + listing.instance().key() + suspicion,
