@@ -36,7 +36,7 @@ public final class BridgeConfig {
         @Nullable Path privateKey;
         List<URI> copyFrom = List.of();
         List<String> noProbe = List.of();
-        String datacenter = "dc1";
+        @Nullable String datacenter;
         String domain = "consul";
 
         Values copy() {
@@ -152,7 +152,10 @@ public final class BridgeConfig {
         return with(it -> it.noProbe = List.copyOf(services));
     }
 
-    /** Sets the name of this cluster in Consul's API and in DNS. The default is {@code dc1}. */
+    /**
+     * Sets the name of this cluster in Consul's API and in DNS. The default is the name of its
+     * site, or else {@code dc1}. Clients may always ask for the name of the site.
+     */
     public BridgeConfig withDatacenter(String name) {
         String lower = name.toLowerCase(Locale.ROOT);
         if (!LABEL.matcher(lower).matches()) {
@@ -208,9 +211,14 @@ public final class BridgeConfig {
         return values.noProbe;
     }
 
-    /** Returns the name of this cluster in Consul's API and in DNS, in lower case. */
+    /** Returns the name that {@link #withDatacenter} has set in lower case, or else {@code dc1}. */
     public String datacenter() {
-        return values.datacenter;
+        return values.datacenter == null ? "dc1" : values.datacenter;
+    }
+
+    /** Returns whether {@link #withDatacenter} has set a name. */
+    public boolean hasDatacenter() {
+        return values.datacenter != null;
     }
 
     /** Returns the end of the names in DNS, in lower case and without a last dot. */

@@ -124,7 +124,7 @@ public final class AgentCommand implements Callable<Integer> {
     @Option(
             names = "--datacenter",
             paramLabel = "NAME",
-            description = "Name in Consul's API and DNS. Default: dc1")
+            description = "Name in Consul's API and DNS. Default: the site, or dc1")
     private String datacenter = "";
 
     @Option(

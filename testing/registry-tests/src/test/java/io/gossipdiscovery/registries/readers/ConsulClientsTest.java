@@ -32,7 +32,7 @@ import java.util.Map;
 
 /** Real programs read the bridge by HTTP, with the configurations of the guide. */
 class ConsulClientsTest {
-    private static final String TRAEFIK =
+    static final String TRAEFIK =
             """
             global:
               checkNewVersion: false

@@ -27,7 +27,7 @@ import java.util.TreeMap;
 
 /** Real programs ask the bridge by DNS, with the configurations of the guide. */
 class DnsClientsTest {
-    private static final String HAPROXY =
+    static final String HAPROXY =
             """
             resolvers gossip
                 nameserver bridge tcp@127.0.0.1:8600

@@ -8,6 +8,8 @@ import io.gossipdiscovery.bridge.internal.http.Refusal;
 import io.gossipdiscovery.bridge.internal.http.Request;
 import io.gossipdiscovery.bridge.internal.http.Response;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
+import io.gossipdiscovery.bridge.internal.runtime.Datacenters;
+import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.model.Subscription;
 
 import java.util.HashMap;
@@ -64,7 +66,7 @@ public final class ConsulApi implements Handler {
 
     private final BridgeContext context;
     private final BooleanSupplier isReady;
-    private final ConsulJson json;
+    private final Datacenters datacenters;
     private final Snapshots snapshots =
             new Snapshots(System.currentTimeMillis(), ThreadLocalRandom.current().nextInt());
 
@@ -88,7 +90,11 @@ public final class ConsulApi implements Handler {
     public ConsulApi(BridgeContext context, BooleanSupplier isReady) {
         this.context = context;
         this.isReady = isReady;
-        json = new ConsulJson(context.config().datacenter());
+        datacenters = new Datacenters(context.config());
+    }
+
+    private ConsulJson json() {
+        return new ConsulJson(datacenters.own());
     }
 
     /** Begins to answer the blocking queries whose services change. */
@@ -97,7 +103,10 @@ public final class ConsulApi implements Handler {
     }
 
     private void update() {
-        for (String name : snapshots.update(context.node().catalog(), System.currentTimeMillis())) {
+        Catalog catalog = context.node().catalog();
+        datacenters.update(catalog);
+        for (String name :
+                snapshots.update(catalog, datacenters.home(), System.currentTimeMillis())) {
             List.copyOf(waiting.getOrDefault(name, Set.of())).forEach(it -> it.complete(true));
         }
     }
@@ -111,17 +120,18 @@ public final class ConsulApi implements Handler {
         if (!request.method().equals("GET") || path.size() < 3 || path.size() > 4) {
             throw notSupported(request);
         }
+        update();
         Read read =
                 path.size() == 3
                         ? read(request)
                         : read(request, path.get(3).toLowerCase(Locale.ROOT));
-        Query query = Query.of(request, json.datacenter(), read.parameters);
+        Query query = Query.of(request, datacenters, read.parameters);
         requireReady();
-        update();
-        if (!read.canWait || query.index() != snapshots.get(read.snapshot).index) {
+        String snapshot = query.snapshot(read.snapshot);
+        if (!read.canWait || query.index() != snapshots.get(snapshot).index) {
             return CompletableFuture.completedFuture(answer(path, read, query));
         }
-        CompletableFuture<Boolean> change = change(read.snapshot, query);
+        CompletableFuture<Boolean> change = change(snapshot, query);
         CompletableFuture<Response> response = change.thenApply(any -> answer(path, read, query));
         response.whenComplete((any, error) -> change.cancel(false));
         return response;
@@ -154,17 +164,23 @@ public final class ConsulApi implements Handler {
 
     private Response answer(List<String> path, Read read, Query query) {
         requireReady();
+        Snapshot snapshot = snapshots.get(query.snapshot(read.snapshot));
+        Function<List<Entry>, String> body =
+                all ->
+                        read.body.apply(
+                                all.stream()
+                                        .filter(query::matches)
+                                        .map(it -> query.site().isEmpty() ? it : it.withoutSite()));
         if (!read.canWait) {
-            return Response.json(read.body.apply(snapshots.get(read.snapshot).entries.stream()));
+            return Response.json(body.apply(snapshot.entries));
         }
         List<Object> key =
                 List.of(
                         String.join("/", path).toLowerCase(Locale.ROOT),
                         query.tags(),
-                        query.onlyPassing());
-        return snapshots
-                .get(read.snapshot)
-                .answer(key, all -> read.body.apply(all.stream().filter(query::matches)));
+                        query.onlyPassing(),
+                        datacenters.own());
+        return snapshot.answer(key, body);
     }
 
     private void requireReady() {
@@ -175,11 +191,12 @@ public final class ConsulApi implements Handler {
 
     /** Finds a route without a name. */
     private Read read(Request request) {
+        ConsulJson json = json();
         String self = context.node().self().address().toString();
         return switch (route(request)) {
             case "catalog/services" -> ofAll(all -> json.names(all.toList()).toString());
             case "catalog/nodes" -> ofAll(this::nodes);
-            case "catalog/datacenters" -> fixed(ConsulJson.texts(List.of(json.datacenter())));
+            case "catalog/datacenters" -> fixed(ConsulJson.texts(datacenters.all()));
             case "agent/services" ->
                     new Read(
                             Snapshots.ALL,
@@ -197,6 +214,7 @@ public final class ConsulApi implements Handler {
 
     /** Finds a route that ends with a name. */
     private Read read(Request request, String name) {
+        ConsulJson json = json();
         return switch (route(request)) {
             case "health/service" ->
                     new Read(
@@ -239,7 +257,7 @@ public final class ConsulApi implements Handler {
 
     private String nodes(Stream<Entry> all) {
         Set<String> names = new HashSet<>();
-        return array(all.filter(it -> names.add(it.node())).map(json::node));
+        return array(all.filter(it -> names.add(it.node())).map(json()::node));
     }
 
     private static String array(Stream<? extends JsonElement> elements) {

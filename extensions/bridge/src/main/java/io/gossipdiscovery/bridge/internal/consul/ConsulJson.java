@@ -44,7 +44,7 @@ record ConsulJson(String datacenter) {
         json.addProperty("ID", uuid(entry.node()));
         json.addProperty("Node", entry.node());
         json.addProperty("Address", entry.instance().host());
-        json.addProperty("Datacenter", datacenter);
+        json.addProperty("Datacenter", entry.site().orElse(datacenter));
         json.add("TaggedAddresses", new JsonObject());
         json.add("Meta", new JsonObject());
         return json;
@@ -57,7 +57,7 @@ record ConsulJson(String datacenter) {
         JsonObject json = new JsonObject();
         json.addProperty("ID", entry.instance().id());
         json.addProperty("Service", entry.service());
-        json.add("Tags", texts(Tags.of(entry.instance())));
+        json.add("Tags", texts(entry.tags()));
         json.addProperty("Address", entry.instance().host());
         json.add("Meta", meta(entry.instance()));
         json.addProperty("Port", entry.instance().port());
@@ -93,7 +93,7 @@ record ConsulJson(String datacenter) {
         json.addProperty("Output", reason == null ? "" : "Gets no calls: " + reason.text());
         json.addProperty("ServiceID", entry.instance().id());
         json.addProperty("ServiceName", entry.service());
-        json.add("ServiceTags", texts(Tags.of(entry.instance())));
+        json.add("ServiceTags", texts(entry.tags()));
         return json;
     }
 
@@ -101,8 +101,7 @@ record ConsulJson(String datacenter) {
     JsonObject names(List<Entry> entries) {
         Map<String, Set<String>> tags = new TreeMap<>();
         for (Entry entry : entries) {
-            tags.computeIfAbsent(entry.service(), any -> new TreeSet<>())
-                    .addAll(Tags.of(entry.instance()));
+            tags.computeIfAbsent(entry.service(), any -> new TreeSet<>()).addAll(entry.tags());
         }
         JsonObject json = new JsonObject();
         tags.forEach((service, all) -> json.add(service, texts(all)));

@@ -1,5 +1,9 @@
 package io.gossipdiscovery.bridge.internal.consul;
 
+import io.gossipdiscovery.bridge.internal.runtime.Borrowed;
+import io.gossipdiscovery.bridge.internal.runtime.Imports;
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.routing.Route;
 
@@ -8,27 +12,47 @@ import org.jspecify.annotations.Nullable;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * An instance as Consul's clients see it.
  *
  * @param service the name of the service, in the same case for all its instances
+ * @param site empty if the instance runs in this one
  * @param leftOut why the instance gets no calls, or null if it gets some
  */
-record Entry(String service, Instance instance, Route.@Nullable Reason leftOut) {
-    /** Returns the instances that get calls, and then the others on live nodes. */
-    static List<Entry> list(String service, Route route) {
+record Entry(
+        String service,
+        Instance instance,
+        List<String> tags,
+        Optional<String> site,
+        Route.@Nullable Reason leftOut) {
+    /**
+     * Returns the instances that get calls, and then the others on live nodes. Leaves out the
+     * remote ones that get none, because some clients call critical instances.
+     */
+    static List<Entry> list(String service, Route route, Borrowed tags) {
         // A process and its successor can be listed together. Traefik would mix up their checks.
         Map<List<String>, Entry> all = new LinkedHashMap<>();
-        route.instances().forEach(it -> new Entry(service, it, null).addTo(all));
+        route.entries().forEach(it -> of(service, it, tags, null).addTo(all));
         route.leftOut()
                 .forEach(
                         (it, reason) -> {
                             if (reason != Route.Reason.LOST) {
-                                new Entry(service, it.instance(), reason).addTo(all);
+                                of(service, it, tags, reason).addTo(all);
                             }
                         });
         return List.copyOf(all.values());
+    }
+
+    private static Entry of(
+            String service, CatalogEntry it, Borrowed tags, Route.@Nullable Reason leftOut) {
+        return new Entry(service, Imports.shown(it), tags.of(it), it.site(), leftOut);
+    }
+
+    /** Returns the entry as the datacenter of its site lists it. */
+    Entry withoutSite() {
+        return new Entry(Site.withoutSite(service), instance, tags, site, leftOut);
     }
 
     private void addTo(Map<List<String>, Entry> all) {

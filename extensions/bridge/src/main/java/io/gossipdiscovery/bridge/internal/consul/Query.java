@@ -2,6 +2,8 @@ package io.gossipdiscovery.bridge.internal.consul;
 
 import io.gossipdiscovery.bridge.internal.http.Refusal;
 import io.gossipdiscovery.bridge.internal.http.Request;
+import io.gossipdiscovery.bridge.internal.runtime.Datacenters;
+import io.gossipdiscovery.catalog.Site;
 
 import org.jspecify.annotations.Nullable;
 
@@ -20,8 +22,9 @@ import java.util.stream.Collectors;
  * @param index the index of the client's last answer, or 0
  * @param maxWait how long the answer may wait for another index
  * @param tags in lower case. An instance needs all of them
+ * @param site the only site to list. Empty for the instances that get calls, wherever they run
  */
-record Query(long index, Duration maxWait, Set<String> tags, boolean onlyPassing) {
+record Query(long index, Duration maxWait, Set<String> tags, boolean onlyPassing, String site) {
     private static final Duration DEFAULT_WAIT = Duration.ofMinutes(5);
 
     /** Maximum time that an answer waits, as in Consul. A longer time is cut. */
@@ -55,7 +58,7 @@ record Query(long index, Duration maxWait, Set<String> tags, boolean onlyPassing
      *
      * @param more the parameters that only this route has
      */
-    static Query of(Request request, String datacenter, Set<String> more) {
+    static Query of(Request request, Datacenters datacenters, Set<String> more) {
         request.query().forEach((name, values) -> values.forEach(it -> check(name, it, more)));
         for (String header : List.of("X-Consul-Namespace", "X-Consul-Partition")) {
             if (!request.header(header).isEmpty()) {
@@ -63,21 +66,32 @@ record Query(long index, Duration maxWait, Set<String> tags, boolean onlyPassing
                         400, "This bridge does not support " + header + ": leave it out.");
             }
         }
-        Query query =
-                new Query(
-                        index(request.parameter("index")),
-                        maxWait(request.parameter("wait")),
-                        request.query().getOrDefault("tag", List.of()).stream()
-                                .filter(tag -> !tag.isEmpty())
-                                .map(tag -> tag.toLowerCase(Locale.ROOT))
-                                .collect(Collectors.toSet()),
-                        onlyPassing(request.parameter("passing")));
+        return new Query(
+                index(request.parameter("index")),
+                maxWait(request.parameter("wait")),
+                request.query().getOrDefault("tag", List.of()).stream()
+                        .filter(tag -> !tag.isEmpty())
+                        .map(tag -> tag.toLowerCase(Locale.ROOT))
+                        .collect(Collectors.toSet()),
+                onlyPassing(request.parameter("passing")),
+                site(request, datacenters));
+    }
+
+    private static String site(Request request, Datacenters datacenters) {
+        String first = "";
         for (String asked : request.query().getOrDefault("dc", List.of())) {
-            if (!asked.isEmpty() && !asked.equalsIgnoreCase(datacenter)) {
+            String site = asked.isEmpty() ? "" : datacenters.siteOf(asked.toLowerCase(Locale.ROOT));
+            if (site == null) {
                 throw new Refusal(500, "No path to datacenter"); // clients know Consul's words
             }
+            first = first.isEmpty() ? site : first;
         }
-        return query;
+        return first;
+    }
+
+    /** Returns the name of the snapshot that has a service, or all services, in the asked site. */
+    String snapshot(String name) {
+        return site.isEmpty() ? name : Site.nameIn(name, site);
     }
 
     private static void check(String name, String value, Set<String> more) {
@@ -131,6 +145,6 @@ record Query(long index, Duration maxWait, Set<String> tags, boolean onlyPassing
 
     boolean matches(Entry entry) {
         return (!onlyPassing || entry.isPassing())
-                && tags.stream().allMatch(tag -> Tags.has(entry.instance(), tag));
+                && tags.stream().allMatch(tag -> Tags.has(entry.tags(), tag));
     }
 }

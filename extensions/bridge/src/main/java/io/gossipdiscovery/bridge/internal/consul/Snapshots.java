@@ -1,6 +1,8 @@
 package io.gossipdiscovery.bridge.internal.consul;
 
+import io.gossipdiscovery.bridge.internal.runtime.Borrowed;
 import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.routing.Router;
 
@@ -10,9 +12,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -24,7 +28,10 @@ import java.util.TreeMap;
  * outdated list. It stays below 2^53, the limit of JavaScript's numbers.
  */
 final class Snapshots {
-    /** Stands for all services together. No service has this name. */
+    /**
+     * Stands for all listed services. With a site at its end, it stands for all of that site. No
+     * service has such a name.
+     */
     static final String ALL = "";
 
     /** Maximum number of ended services whose index is kept. The oldest gets the first index. */
@@ -32,80 +39,138 @@ final class Snapshots {
 
     private static final int BRIDGE_BITS = 10;
 
-    private record Service(Route route, Snapshot snapshot) {}
+    /** {@code lists} has the names of the snapshots of all services that include this one. */
+    private record Service(Route route, Snapshot snapshot, Set<String> lists) {}
+
+    private record Source(String name, Route route, Set<String> lists) {}
 
     private final Router router = Router.create();
+    private final Router here = router.withoutFailOver();
+    private final Borrowed tags = new Borrowed(Tags::of);
+    private final Map<String, Snapshot> lists = new HashMap<>();
+
+    /** The indexes of ended services, and of the snapshots of all services. */
     private final Map<String, Long> ended = new LinkedHashMap<>();
+
     private final long firstIndex;
     private Map<String, Service> services = new HashMap<>();
     private long catalogVersion = -1;
     private long index;
-    private @Nullable Snapshot all;
 
     Snapshots(long nowMillis, int random) {
         firstIndex = (Math.max(1, nowMillis) << BRIDGE_BITS) + (random & (1 << BRIDGE_BITS) - 1);
         index = firstIndex;
     }
 
-    /** Reads a catalog, and returns the names whose index has grown. */
-    Set<String> update(Catalog catalog, long nowMillis) {
+    /**
+     * Reads a catalog, and returns the names whose index has grown.
+     *
+     * @param home the name of this site
+     */
+    Set<String> update(Catalog catalog, Optional<String> home, long nowMillis) {
         if (catalog.version() == catalogVersion) {
             return Set.of();
         }
         catalogVersion = catalog.version();
+        tags.update(catalog);
         long next = index + (Math.max(1, nowMillis - (index >> BRIDGE_BITS)) << BRIDGE_BITS);
         Set<String> changed = new HashSet<>();
+        Set<String> changedLists = new HashSet<>();
         Map<String, Service> latest = new TreeMap<>();
-        for (String name : catalog.services()) {
-            String key = name.toLowerCase(Locale.ROOT);
-            Route route = router.route(catalog, name, 0);
-            Service service = next(services.remove(key), name, route, next);
+        for (Source source : sources(catalog, home)) {
+            String key = source.name.toLowerCase(Locale.ROOT);
+            if (latest.containsKey(key)) {
+                continue;
+            }
+            Service old = services.remove(key);
+            Service service = next(old, source, next);
             latest.put(key, service);
             if (service.snapshot.index == next) {
                 changed.add(key);
+                changedLists.addAll(service.lists);
+                changedLists.addAll(old == null ? Set.of() : old.lists);
                 ended.remove(key);
             }
         }
-        for (String key : services.keySet()) {
-            changed.add(key);
-            ended.put(key, next);
-            if (ended.size() > MAX_ENDED) {
-                ended.remove(ended.keySet().iterator().next());
-            }
-        }
+        services.forEach(
+                (key, service) -> {
+                    changed.add(key);
+                    changedLists.addAll(service.lists);
+                    end(key, next);
+                });
         services = latest;
-        if (!changed.isEmpty()) {
-            changed.add(ALL);
-            index = next;
-            all = null;
+        for (String list : changedLists) {
+            lists.remove(list);
+            end(list, next);
         }
+        changed.addAll(changedLists);
+        index = changed.isEmpty() ? index : next;
         return changed;
     }
 
-    private static Service next(@Nullable Service old, String name, Route route, long index) {
-        if (old != null && old.route == route) {
+    private void end(String name, long lastIndex) {
+        ended.remove(name);
+        ended.put(name, lastIndex);
+        if (ended.size() > MAX_ENDED) {
+            ended.remove(ended.keySet().iterator().next());
+        }
+    }
+
+    /** Returns each name that a client can ask for: also the unlisted ones, and those with home. */
+    private List<Source> sources(Catalog catalog, Optional<String> home) {
+        List<Source> all = new ArrayList<>();
+        Set<String> listed = new LinkedHashSet<>(catalog.services());
+        for (Site site : catalog.sites()) {
+            String list = Site.nameIn(ALL, site.name());
+            for (String name : site.services()) {
+                Set<String> in = listed.remove(name) ? Set.of(ALL, list) : Set.of(list);
+                all.add(new Source(name, router.route(catalog, name, 0), in));
+            }
+        }
+        listed.forEach(
+                name -> all.add(new Source(name, router.route(catalog, name, 0), Set.of(ALL))));
+        if (home.isPresent()) {
+            Set<String> in = Set.of(Site.nameIn(ALL, home.get()));
+            for (String name : listed) {
+                all.add(
+                        new Source(
+                                Site.nameIn(name, home.get()), here.route(catalog, name, 0), in));
+            }
+        }
+        return all;
+    }
+
+    private Service next(@Nullable Service old, Source source, long index) {
+        boolean isInSameLists = old != null && old.lists.equals(source.lists);
+        if (old != null && isInSameLists && old.route == source.route) {
             return old;
         }
-        List<Entry> entries = Entry.list(name, route);
-        if (old != null && old.snapshot.entries.equals(entries)) {
-            return new Service(route, old.snapshot);
+        List<Entry> entries = Entry.list(source.name, source.route, tags);
+        if (old != null && isInSameLists && old.snapshot.entries.equals(entries)) {
+            return new Service(source.route, old.snapshot, source.lists);
         }
-        return new Service(route, new Snapshot(index, entries));
+        return new Service(source.route, new Snapshot(index, entries), source.lists);
     }
 
     /** Returns the snapshot of a name in lower case, or of {@link #ALL}. */
     Snapshot get(String name) {
-        if (name.equals(ALL)) {
-            if (all == null) {
-                List<Entry> entries = new ArrayList<>();
-                services.values().forEach(it -> entries.addAll(it.snapshot.entries));
-                all = new Snapshot(index, entries);
-            }
-            return all;
-        }
         Service service = services.get(name);
-        return service == null
-                ? new Snapshot(ended.getOrDefault(name, firstIndex), List.of())
-                : service.snapshot;
+        Snapshot known = service == null ? lists.get(name) : service.snapshot;
+        if (known != null) {
+            return known;
+        }
+        boolean isList = name.equals(ALL) || name.startsWith(Site.nameIn(ALL, ""));
+        List<Entry> entries =
+                !isList
+                        ? List.of()
+                        : services.values().stream()
+                                .filter(it -> it.lists.contains(name))
+                                .flatMap(it -> it.snapshot.entries.stream())
+                                .toList();
+        Snapshot made = new Snapshot(ended.getOrDefault(name, firstIndex), entries);
+        if (!entries.isEmpty()) {
+            lists.put(name, made);
+        }
+        return made;
     }
 }

@@ -23,10 +23,9 @@ public final class Tags {
                 .toList();
     }
 
-    /** Returns whether an instance has a tag. Ignores case, as Consul does. */
-    public static boolean has(Instance instance, String tag) {
-        return instance.metadata().entrySet().stream()
-                .anyMatch(it -> it.getValue().equalsIgnoreCase(tag) && isTag(it.getKey()));
+    /** Returns whether a tag is among these. Ignores case, as Consul does. */
+    public static boolean has(List<String> tags, String tag) {
+        return tags.stream().anyMatch(tag::equalsIgnoreCase);
     }
 
     static boolean isTag(String name) {

@@ -3,6 +3,8 @@ package io.gossipdiscovery.bridge.internal.dns;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.Counters.Count;
+import io.gossipdiscovery.bridge.internal.runtime.Imports;
+import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Subscription;
 
@@ -32,8 +34,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
@@ -47,6 +51,11 @@ public final class DnsAnswers {
 
     /** The bytes of a record before its data, if its name points to an earlier one. */
     private static final int RECORD_BYTES = 12;
+
+    /** The SRV weight of one instance beside an ingress. HAProxy divides weights by this number. */
+    private static final int WEIGHT_UNIT = 256;
+
+    private static final int MAX_WEIGHT = 65_535;
 
     /** The way of a query, and the maximum size of its answer. Further records are left out. */
     public enum Transport {
@@ -73,7 +82,7 @@ public final class DnsAnswers {
     public DnsAnswers(BridgeContext context, BooleanSupplier isReady) {
         this.context = context;
         this.isReady = isReady;
-        zone = new Zone(context.node(), context.config().datacenter());
+        zone = new Zone(context.node(), context.config());
         domain = Name.fromConstantString(context.config().domain() + ".");
         soa =
                 new SOARecord(
@@ -96,8 +105,9 @@ public final class DnsAnswers {
                 node.watch(
                         node::catalog,
                         catalog -> {
+                            zone.update(catalog);
                             Set<String> all = new HashSet<>();
-                            for (String service : catalog.services()) {
+                            for (String service : Imports.withUnlisted(catalog)) {
                                 node.route(service).instances().forEach(it -> all.add(it.host()));
                             }
                             hosts.keep(all, System.nanoTime());
@@ -199,7 +209,7 @@ public final class DnsAnswers {
         }
         Zone.Found found = zone.find(labels(name));
         if (found instanceof Zone.Instances instances) {
-            List<InetSocketAddress> addresses = addresses(instances.all());
+            Map<InetSocketAddress, Integer> addresses = addresses(instances.all());
             if (addresses.isEmpty()) {
                 return Rcode.SERVFAIL; // no host name has an address yet
             }
@@ -227,37 +237,51 @@ public final class DnsAnswers {
         return labels;
     }
 
-    /** Returns the known addresses in random order. */
-    private List<InetSocketAddress> addresses(List<Instance> instances) {
+    /** Returns the known addresses in random order, and for how many instances each stands. */
+    private Map<InetSocketAddress, Integer> addresses(List<Instance> instances) {
         long now = System.nanoTime();
-        List<InetSocketAddress> all = new ArrayList<>();
-        for (Instance instance : instances) {
+        List<Instance> shuffled = new ArrayList<>(instances);
+        Collections.shuffle(shuffled, ThreadLocalRandom.current());
+        Map<InetSocketAddress, Integer> all = new LinkedHashMap<>();
+        for (Instance instance : shuffled) {
             InetAddress address = hosts.get(instance.host(), now);
             if (address != null) {
-                all.add(new InetSocketAddress(address, instance.port()));
+                int more = instance.metadata().containsKey(Site.INSTANCES) ? 1 : 0;
+                all.merge(
+                        new InetSocketAddress(address, instance.port()),
+                        1,
+                        (places, one) -> places + more);
             }
         }
-        Collections.shuffle(all, ThreadLocalRandom.current());
         return all;
     }
 
     /** Adds as many records as fit. dnsjava would send all or none, but HAProxy uses a part. */
-    private void addInstances(Message answer, List<InetSocketAddress> instances, int maxBytes) {
+    private void addInstances(
+            Message answer, Map<InetSocketAddress, Integer> instances, int maxBytes) {
         Name name = answer.getQuestion().getName();
         int type = answer.getQuestion().getType();
         int room = maxBytes - answer.toWire().length;
         Set<InetAddress> addresses = new HashSet<>();
-        Set<InetSocketAddress> added = new HashSet<>();
+        int most = Collections.max(instances.values());
+        int unit = most == 1 ? 1 : Math.min(WEIGHT_UNIT, MAX_WEIGHT / most);
         List<Record> targets = new ArrayList<>();
-        for (InetSocketAddress instance : instances) {
+        for (InetSocketAddress instance : instances.keySet()) {
             InetAddress address = instance.getAddress();
             boolean isNew = addresses.add(address);
             Record record;
-            if (type == Type.SRV && added.add(instance)) {
+            if (type == Type.SRV) {
+                int weight = unit * instances.getOrDefault(instance, 1);
                 Name target = name(HexFormat.of().formatHex(address.getAddress()) + ".addr");
                 record =
                         new SRVRecord(
-                                name, DClass.IN, TTL_SECONDS, 1, 1, instance.getPort(), target);
+                                name,
+                                DClass.IN,
+                                TTL_SECONDS,
+                                1,
+                                weight,
+                                instance.getPort(),
+                                target);
             } else if (isNew && isAsked(type, address)) {
                 record = record(name, address);
             } else {

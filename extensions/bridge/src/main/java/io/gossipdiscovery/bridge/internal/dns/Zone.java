@@ -1,8 +1,18 @@
 package io.gossipdiscovery.bridge.internal.dns;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.bridge.BridgeConfig;
 import io.gossipdiscovery.bridge.internal.consul.Tags;
+import io.gossipdiscovery.bridge.internal.runtime.Borrowed;
+import io.gossipdiscovery.bridge.internal.runtime.Datacenters;
+import io.gossipdiscovery.bridge.internal.runtime.Imports;
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.routing.Router;
+
+import org.jspecify.annotations.Nullable;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -21,10 +31,28 @@ import java.util.regex.Pattern;
  * _SERVICE._TAG[.service]
  * HEX.addr
  * </pre>
+ *
+ * <p>A name with a datacenter has only the instances of that site. Not thread-safe.
  */
-record Zone(GossipDiscovery node, String datacenter) {
+final class Zone {
     private static final Pattern HEX = Pattern.compile("[0-9a-f]{8}|[0-9a-f]{32}");
     private static final Pattern KIND = Pattern.compile("service|addr|_.*");
+
+    private final GossipDiscovery node;
+    private final Datacenters datacenters;
+    private final Borrowed tags = new Borrowed(Tags::of);
+    private final Router here = Router.create().withoutFailOver();
+
+    Zone(GossipDiscovery node, BridgeConfig config) {
+        this.node = node;
+        datacenters = new Datacenters(config);
+    }
+
+    /** Call it after each change of the catalog. */
+    void update(Catalog catalog) {
+        datacenters.update(catalog);
+        tags.update(catalog);
+    }
 
     /** What a name stands for. */
     sealed interface Found {}
@@ -44,25 +72,28 @@ record Zone(GossipDiscovery node, String datacenter) {
 
     /** Takes the labels before the domain, in lower case. */
     Found find(List<String> name) {
-        List<String> labels = withoutDatacenter(name);
+        update(node.catalog());
+        String asked = siteAtEnd(name);
+        List<String> labels = asked == null ? name : front(name);
+        String site = asked == null ? "" : asked;
         if (labels.isEmpty()) {
             return Nothing.PARENT;
         }
         List<String> front = front(labels);
         return switch (last(labels)) {
             case "addr" -> front.isEmpty() ? Nothing.PARENT : address(String.join(".", front));
-            case "service" -> front.isEmpty() ? Nothing.PARENT : service(front);
-            default -> last(labels).startsWith("_") ? service(labels) : Nothing.UNKNOWN;
+            case "service" -> front.isEmpty() ? Nothing.PARENT : service(front, site);
+            default -> last(labels).startsWith("_") ? service(labels, site) : Nothing.UNKNOWN;
         };
     }
 
-    private List<String> withoutDatacenter(List<String> labels) {
-        if (labels.isEmpty() || !last(labels).equals(datacenter)) {
-            return labels;
-        }
+    /** Returns null if the last label is no datacenter. */
+    private @Nullable String siteAtEnd(List<String> labels) {
         // The datacenter itself may be called "service" or "addr".
-        List<String> front = front(labels);
-        return front.isEmpty() || KIND.matcher(last(front)).matches() ? front : labels;
+        return labels.size() == 1
+                        || labels.size() > 1 && KIND.matcher(last(front(labels))).matches()
+                ? datacenters.siteOf(last(labels))
+                : null;
     }
 
     private static Found address(String hex) {
@@ -75,7 +106,7 @@ record Zone(GossipDiscovery node, String datacenter) {
         }
     }
 
-    private Found service(List<String> labels) {
+    private Found service(List<String> labels, String site) {
         if (last(labels).startsWith("_")) {
             String service = String.join(".", front(labels));
             String tag = last(labels).substring(1);
@@ -84,7 +115,8 @@ record Zone(GossipDiscovery node, String datacenter) {
                         ? Nothing.PARENT
                         : Nothing.UNKNOWN;
             }
-            List<Instance> all = instances(tag.equals("tcp") ? "" : tag, service.substring(1));
+            List<Instance> all =
+                    instances(tag.equals("tcp") ? "" : tag, service.substring(1), site);
             return all.isEmpty() ? Nothing.UNKNOWN : new Instances(all);
         }
         // Both a tag and a service may have dots. The longest name of a service wins.
@@ -92,27 +124,41 @@ record Zone(GossipDiscovery node, String datacenter) {
         for (int i = 0; i < labels.size(); i++) {
             String tag = String.join(".", labels.subList(0, i));
             String service = String.join(".", labels.subList(i, labels.size()));
-            List<Instance> all = instances(tag, service);
+            List<Instance> all = instances(tag, service, site);
             if (!all.isEmpty()) {
                 return new Instances(all);
             }
-            isParent |= i == 0 ? isEndOfService(service) : isEndOfTag(tag, service);
+            isParent |= i == 0 ? isEndOfService(service) : isEndOfTag(tag, service, site);
         }
         return isParent ? Nothing.PARENT : Nothing.UNKNOWN;
     }
 
-    private List<Instance> instances(String tag, String service) {
-        List<Instance> all = node.route(service).instances();
-        return tag.isEmpty() ? all : all.stream().filter(it -> Tags.has(it, tag)).toList();
+    private List<Instance> instances(String tag, String service, String site) {
+        return entries(site.isEmpty() ? service : Site.nameIn(service, site)).stream()
+                .filter(it -> tag.isEmpty() || Tags.has(tags.of(it), tag))
+                .map(CatalogEntry::instance)
+                .toList();
+    }
+
+    private List<CatalogEntry> entries(String name) {
+        List<CatalogEntry> found = node.route(name).entries();
+        Catalog catalog = node.catalog();
+        boolean isFormerHome =
+                found.isEmpty()
+                        && catalog.home().isEmpty()
+                        && datacenters.home().isPresent()
+                        && datacenters.home().equals(Site.siteOf(name));
+        return isFormerHome ? here.route(catalog, Site.withoutSite(name), 0).entries() : found;
     }
 
     private boolean isEndOfService(String end) {
-        return node.catalog().services().stream().anyMatch(it -> endsWith(it, end));
+        return Imports.withUnlisted(node.catalog()).stream()
+                .anyMatch(it -> endsWith(it, end) || endsWith(Site.withoutSite(it), end));
     }
 
-    private boolean isEndOfTag(String end, String service) {
-        return instances("", service).stream()
-                .flatMap(it -> Tags.of(it).stream())
+    private boolean isEndOfTag(String end, String service, String site) {
+        return entries(site.isEmpty() ? service : Site.nameIn(service, site)).stream()
+                .flatMap(it -> tags.of(it).stream())
                 .anyMatch(it -> endsWith(it, end));
     }
 

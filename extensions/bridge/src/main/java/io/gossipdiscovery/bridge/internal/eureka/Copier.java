@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -89,6 +90,12 @@ final class Copier {
     private void apply(OldServer server, OldServer.Copy copy) {
         Map<Instance.Key, Instance> copied = new HashMap<>();
         for (Instance instance : copy.instances()) {
+            Optional<String> problem =
+                    SiteNames.problem(context.node().catalog(), Registration.unpack(instance));
+            if (problem.isPresent()) {
+                copy.problems().add(instance.service() + ": " + problem.get());
+                continue;
+            }
             try {
                 registry.copy(Registration.unpack(instance), before.get(instance.key()));
                 twins.check(Registration.unpack(instance));

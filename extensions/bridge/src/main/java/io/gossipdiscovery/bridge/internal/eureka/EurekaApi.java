@@ -58,6 +58,7 @@ public final class EurekaApi implements Handler {
         List<Subscription> parts = new ArrayList<>();
         parts.add(names::close);
         parts.add(node.watch(node::catalog, any -> registry.catalogChanged(), context.loop()));
+        parts.add(node.watch(node::catalog, listing::remember, context.loop()));
         parts.add(startup.compareWithOtherBridges());
         if (!context.config().copyFrom().isEmpty()) {
             parts.add(new Copier(context, registry, startup, twins).start());
@@ -133,6 +134,11 @@ public final class EurekaApi implements Handler {
         if (node.diagnostics().isJoining()) {
             throw new Refusal(503, "This bridge is joining its cluster. That takes up to 5 s.");
         }
+        if (SiteNames.hasSite(node.catalog(), service)) {
+            throw new Refusal(
+                    403,
+                    "This name ends in the name of a site. Use the plain name, at a bridge of that site.");
+        }
         Instance.Key key = new Instance.Key(service, path.size() > 2 ? path.get(2) : "");
         String target = path.size() == 4 ? "id/" + path.get(3) : path.size() == 3 ? "id" : "app";
         try {
@@ -160,6 +166,7 @@ public final class EurekaApi implements Handler {
         if (!registration.vips().stream().allMatch(request.mayRegister()::matches)) {
             throw new Refusal(403, "This token may not register this VIP address.");
         }
+        SiteNames.check(node.catalog(), registration);
         prober.heard(registry.register(registration), request.connection());
         twins.check(registration);
         return Response.empty(204);
@@ -220,7 +227,8 @@ public final class EurekaApi implements Handler {
         Map<String, String> more = new HashMap<>();
         request.query().forEach((name, values) -> more.put(name, values.get(0)));
         more.remove("token"); // it would be shown to everybody
-        registry.change(RegistrationReader.withMetadata(known, more));
+        registry.change(
+                SiteNames.check(node.catalog(), RegistrationReader.withMetadata(known, more)));
         return OK;
     }
 

@@ -6,6 +6,8 @@ import io.gossipdiscovery.bridge.internal.http.Response;
 import io.gossipdiscovery.bridge.internal.registry.Field;
 import io.gossipdiscovery.bridge.internal.registry.Names;
 import io.gossipdiscovery.bridge.internal.registry.Registration;
+import io.gossipdiscovery.bridge.internal.runtime.Borrowed;
+import io.gossipdiscovery.bridge.internal.runtime.Imports;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.model.Instance;
@@ -48,6 +50,8 @@ final class Listing {
     private final Names names;
     private final Router router = Router.create();
     private final Map<Key, Response> kept = new HashMap<>();
+    private final Map<Field, Borrowed> vips =
+            Map.of(Field.VIP, vipsIn(Field.VIP), Field.SECURE_VIP, vipsIn(Field.SECURE_VIP));
     private Catalog catalog;
     private long namesVersion;
     private long keptBytes;
@@ -63,8 +67,18 @@ final class Listing {
         catalog = node.catalog();
     }
 
+    private static Borrowed vipsIn(Field field) {
+        return new Borrowed(it -> Registration.unpack(it).vips(field));
+    }
+
+    /** Call it after each change of the catalog. */
+    void remember(Catalog latest) {
+        vips.values().forEach(it -> it.update(latest));
+    }
+
     Response all(Documents format) {
-        return keep(new Key("apps", "", format), () -> select(format, any -> true));
+        return keep(
+                new Key("apps", "", format), () -> select(format, catalog.services(), any -> true));
     }
 
     /**
@@ -81,7 +95,13 @@ final class Listing {
     Response vip(Field field, String vip, Documents format) {
         Predicate<Registration> hasVip =
                 it -> Arrays.stream(it.get(field).split(",")).anyMatch(vip::equalsIgnoreCase);
-        return keep(new Key(field.name(), vip, format), () -> select(format, hasVip));
+        return keep(
+                new Key(field.name(), vip, format),
+                () ->
+                        select(
+                                format,
+                                SiteNames.hasSite(catalog, vip) ? List.of(vip) : catalog.services(),
+                                hasVip));
     }
 
     Response application(String service, Documents format) {
@@ -131,10 +151,11 @@ final class Listing {
         return response;
     }
 
-    private Response select(Documents format, Predicate<Registration> filter) {
+    private Response select(
+            Documents format, List<String> services, Predicate<Registration> filter) {
         List<List<Registration>> applications = new ArrayList<>();
         Map<String, Integer> statuses = new TreeMap<>();
-        for (String service : catalog.services()) {
+        for (String service : services) {
             List<Registration> instances =
                     instances(catalog, service, any -> true).stream().filter(filter).toList();
             if (!instances.isEmpty()) {
@@ -149,18 +170,19 @@ final class Listing {
 
     /** Returns the instances that get calls as UP, and the other live ones with another status. */
     private List<Registration> instances(Catalog from, String service, Predicate<Instance> filter) {
+        remember(from);
         Route route = router.route(from, service.toLowerCase(Locale.ROOT), 0);
         List<Registration> all = new ArrayList<>();
         for (CatalogEntry entry : route.entries()) {
             if (filter.test(entry.instance())) {
-                all.add(describe(entry, InstanceStatus.UP));
+                all.add(describe(service, entry, InstanceStatus.UP));
             }
         }
         route.leftOut()
                 .forEach(
                         (entry, reason) -> {
                             if (reason != Route.Reason.LOST && filter.test(entry.instance())) {
-                                all.add(describe(entry, notUp(entry.instance().status())));
+                                all.add(describe(service, entry, notUp(entry.instance().status())));
                             }
                         });
         return all;
@@ -174,8 +196,38 @@ final class Listing {
         };
     }
 
-    private Registration describe(CatalogEntry entry, InstanceStatus status) {
-        Registration it = Registration.unpack(entry.instance().withStatus(status));
+    /** Gives an instance the name that the client has asked for, such as {@code orders--eu}. */
+    private Registration named(String service, CatalogEntry entry, Registration it) {
+        if (!service.equalsIgnoreCase(it.instance().service())) {
+            try {
+                return new Registration(it.instance().withService(service), it.fields())
+                        .with(Field.VIP, service)
+                        .with(Field.SECURE_VIP, service);
+            } catch (IllegalArgumentException e) {
+                throw new Refusal(404, "This name is too long.");
+            }
+        }
+        if (entry.site().isEmpty()) {
+            return it;
+        }
+        // With the VIP addresses of its own site, an import would get calls that are meant for
+        // here.
+        Registration remote = it;
+        for (Map.Entry<Field, Borrowed> field : vips.entrySet()) {
+            List<String> borrowed = field.getValue().of(entry);
+            remote =
+                    remote.with(
+                            field.getKey(),
+                            borrowed.isEmpty()
+                                    ? it.instance().service()
+                                    : String.join(",", borrowed));
+        }
+        return remote;
+    }
+
+    private Registration describe(String service, CatalogEntry entry, InstanceStatus status) {
+        Registration it =
+                named(service, entry, Registration.unpack(Imports.shown(entry).withStatus(status)));
         if (Registration.isMarked(entry)) {
             return it;
         }

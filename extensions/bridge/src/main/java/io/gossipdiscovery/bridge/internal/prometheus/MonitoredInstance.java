@@ -1,7 +1,6 @@
 package io.gossipdiscovery.bridge.internal.prometheus;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.diagnostics.EndedInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -22,8 +21,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * An instance that runs, whatever its status, or one that has crashed. If a crashed instance just
- * left the list, nobody would be told. The rules are those of the starter's class of this name.
+ * An instance of this site that runs, whatever its status, or one that has crashed. If a crashed
+ * instance just left the list, nobody would be told. The rules are those of the starter's class of
+ * this name.
  *
  * @param process the node whose own instance it is, or null if it is held
  * @param nodeStatus DEAD after a crash, SUSPECT if the node does not reply, otherwise ALIVE
@@ -74,7 +74,7 @@ record MonitoredInstance(@Nullable NodeId process, Instance instance, MemberStat
         for (String service : node.catalog().services()) {
             Route route = node.route(service);
             Stream.concat(route.entries().stream(), route.leftOut().keySet().stream())
-                    .filter(CatalogEntry::isHeld)
+                    .filter(it -> it.isHeld() && it.site().isEmpty())
                     .forEach(
                             it -> all.add(new MonitoredInstance(null, it.instance(), it.status())));
         }

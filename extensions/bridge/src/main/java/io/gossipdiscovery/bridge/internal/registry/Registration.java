@@ -25,9 +25,10 @@ public record Registration(Instance instance, Map<Field, String> fields) {
      */
     public static final String MARK = "_eureka";
 
-    /** Returns whether a client has registered the instance through Eureka's API. */
+    /** Returns whether a client has registered the instance through Eureka's API, in this site. */
     public static boolean isMarked(CatalogEntry entry) {
-        return entry.hold().filter(hold -> hold.holding() == Holding.ELSEWHERE).isPresent()
+        return entry.site().isEmpty()
+                && entry.hold().filter(hold -> hold.holding() == Holding.ELSEWHERE).isPresent()
                 && entry.instance().metadata().containsKey(MARK);
     }
 
@@ -104,8 +105,12 @@ public record Registration(Instance instance, Map<Field, String> fields) {
 
     /** Returns the names by which Eureka's clients find the instance. */
     public List<String> vips() {
-        return Stream.of(get(Field.VIP), get(Field.SECURE_VIP))
-                .flatMap(names -> Stream.of(names.split(",")))
+        return Stream.concat(vips(Field.VIP).stream(), vips(Field.SECURE_VIP).stream()).toList();
+    }
+
+    /** Returns the names in {@link Field#VIP} or {@link Field#SECURE_VIP}. */
+    public List<String> vips(Field field) {
+        return Stream.of(get(field).split(","))
                 .map(String::strip)
                 .filter(name -> !name.isEmpty())
                 .toList();

@@ -19,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CancellationException;
@@ -131,11 +132,11 @@ class BlockingQueryTest {
         long now = 4_000_000_000_000L; // in the year 2096
         Snapshots one = new Snapshots(now, 1);
         Snapshots other = new Snapshots(now, 2);
-        one.update(bridge.node.catalog(), now);
-        other.update(bridge.node.catalog(), now);
+        one.update(bridge.node.catalog(), Optional.empty(), now);
+        other.update(bridge.node.catalog(), Optional.empty(), now);
         long index = one.get("orders").index;
         bridge.hold(FIRST.withPort(81));
-        one.update(bridge.node.catalog(), now - 60_000);
+        one.update(bridge.node.catalog(), Optional.empty(), now - 60_000);
 
         assertThat(other.get("orders").index).isNotEqualTo(index);
         assertThat(one.get("orders").index).isGreaterThan(index).isLessThan(1L << 53);

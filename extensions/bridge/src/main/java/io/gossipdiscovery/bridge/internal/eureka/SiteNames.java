@@ -1,0 +1,51 @@
+package io.gossipdiscovery.bridge.internal.eureka;
+
+import io.gossipdiscovery.bridge.internal.http.Refusal;
+import io.gossipdiscovery.bridge.internal.registry.Registration;
+import io.gossipdiscovery.bridge.internal.runtime.Imports;
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.Site;
+
+import java.util.List;
+import java.util.Optional;
+
+/** Keeps Eureka's clients away from the names and the metadata that belong to link nodes. */
+final class SiteNames {
+    private static final List<String> METADATA =
+            List.of(Site.FAIL_OVER, Site.INSTANCES, Imports.SITE);
+
+    private SiteNames() {}
+
+    /** Returns whether a name ends in this site or in a known other one. */
+    static boolean hasSite(Catalog catalog, String name) {
+        return Site.siteOf(name)
+                .filter(
+                        site ->
+                                catalog.home().equals(Optional.of(site))
+                                        || catalog.sites().stream()
+                                                .anyMatch(it -> it.name().equals(site)))
+                .isPresent();
+    }
+
+    /** Returns why a client cannot have this registration, or empty if it can. */
+    static Optional<String> problem(Catalog catalog, Registration it) {
+        if (hasSite(catalog, it.instance().service())
+                || it.vips().stream().anyMatch(vip -> hasSite(catalog, vip))) {
+            return Optional.of("its name or VIP address ends in the name of a site");
+        }
+        return METADATA.stream()
+                .filter(it.instance().metadata()::containsKey)
+                .findFirst()
+                .map(key -> "only link nodes set the metadata " + key);
+    }
+
+    /** Returns the registration, or throws a {@link Refusal}. */
+    static Registration check(Catalog catalog, Registration registration) {
+        Optional<String> problem = problem(catalog, registration);
+        if (problem.isPresent()) {
+            throw new Refusal(
+                    403, "The bridge does not list this instance: " + problem.get() + ".");
+        }
+        return registration;
+    }
+}

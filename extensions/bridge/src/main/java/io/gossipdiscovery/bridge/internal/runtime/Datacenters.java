@@ -1,0 +1,55 @@
+package io.gossipdiscovery.bridge.internal.runtime;
+
+import io.gossipdiscovery.bridge.BridgeConfig;
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.Site;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The sites as Consul's datacenters. Not thread-safe. */
+public final class Datacenters {
+    private final BridgeConfig config;
+    private List<String> others = List.of();
+
+    /** Stays if all link nodes have ended, because clients still ask for it. */
+    private Optional<String> home = Optional.empty();
+
+    public Datacenters(BridgeConfig config) {
+        this.config = config;
+    }
+
+    public void update(Catalog catalog) {
+        home = catalog.home().or(() -> home);
+        others = catalog.sites().stream().map(Site::name).toList();
+    }
+
+    /** Returns the name of this site, if it has ever had one. */
+    public Optional<String> home() {
+        return home;
+    }
+
+    /** Returns the name that answers have for this cluster. */
+    public String own() {
+        return config.hasDatacenter() ? config.datacenter() : home.orElse(config.datacenter());
+    }
+
+    /** Returns the own name, and then the other sites in the order of fail-over. */
+    public List<String> all() {
+        return Stream.concat(Stream.of(own()), others.stream()).distinct().toList();
+    }
+
+    /**
+     * Returns the site that a name in lower case stands for, or null if it is unknown. Returns an
+     * empty text for this cluster if it is no site.
+     */
+    public @Nullable String siteOf(String datacenter) {
+        if (datacenter.equals(config.datacenter()) || home.equals(Optional.of(datacenter))) {
+            return home.orElse("");
+        }
+        return others.contains(datacenter) ? datacenter : null;
+    }
+}

@@ -1,0 +1,66 @@
+package io.gossipdiscovery.bridge.internal.runtime;
+
+import io.gossipdiscovery.catalog.Site;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.SiteLink;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+
+/** Plays the link node of the site eu, which imports from us. */
+public final class TwoSites {
+    public static final SiteLink LINK =
+            new SiteLink("eu", "us", 0, SiteLink.State.LINKED, Instant.EPOCH, Duration.ZERO, "");
+
+    /** Gets calls to orders, and is not listed by its name. Has what belongs to its own site. */
+    public static final Instance ORDERS_IN_US =
+            Instance.of("orders--us", "far", "127.0.1.1", 80)
+                    .withMetadata(
+                            Map.of(
+                                    Site.FAIL_OVER,
+                                    Site.UNLISTED,
+                                    "zone",
+                                    "a",
+                                    "tag.0",
+                                    "theirs",
+                                    "management.port",
+                                    "81",
+                                    "_eureka",
+                                    "vip=theirs"));
+
+    public static final Instance LEDGER_IN_US =
+            Instance.of("ledger--us", "ledger", "127.0.1.2", 80)
+                    .withMetadata(
+                            Map.of(
+                                    "tag.0",
+                                    "theirs",
+                                    "management.port",
+                                    "81",
+                                    "_eureka",
+                                    "vip=theirs"));
+
+    public static final Instance ORDERS_HERE =
+            Instance.of("orders", "near", "127.0.0.2", 80).withMetadata(Map.of("tag.0", "web"));
+
+    private TwoSites() {}
+
+    /** Returns the ingress of us for orders. */
+    public static Instance ingress(int instances) {
+        return ORDERS_IN_US.withMetadata(
+                Map.of(Site.FAIL_OVER, Site.UNLISTED, Site.INSTANCES, "" + instances));
+    }
+
+    /** Returns when the catalog has the link and the instances. */
+    public static ServedNode start() {
+        ServedNode bridge = new ServedNode();
+        bridge.node.held().announce(LINK);
+        bridge.hold(ORDERS_HERE, ORDERS_IN_US, LEDGER_IN_US);
+        return bridge;
+    }
+
+    public static void endOrdersHere(ServedNode bridge) {
+        bridge.node.held().withdraw(ORDERS_HERE.key());
+        bridge.await(() -> bridge.node.catalog().all("orders").isEmpty());
+    }
+}

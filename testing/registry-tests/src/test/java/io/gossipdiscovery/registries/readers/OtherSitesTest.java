@@ -1,0 +1,212 @@
+package io.gossipdiscovery.registries.readers;
+
+import static io.gossipdiscovery.registries.readers.Shop.FIRST;
+import static io.gossipdiscovery.registries.readers.Shop.SECOND;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.bridge.Api;
+import io.gossipdiscovery.bridge.Bridge;
+import io.gossipdiscovery.bridge.BridgeConfig;
+import io.gossipdiscovery.catalog.Site;
+import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.SiteLink;
+import io.gossipdiscovery.registries.clients.Child;
+import io.gossipdiscovery.registries.clients.SpringLine;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+
+/** Real clients read a bridge in the site eu. {@link Shop#SECOND} runs in us. */
+@Tag("clients")
+class OtherSitesTest {
+    private static final String PROMETHEUS =
+            """
+            scrape_configs:
+              - job_name: services
+                consul_sd_configs:
+                  - server: 127.0.0.1:8500
+                    datacenter: eu
+                    refresh_interval: 1s
+            """;
+
+    private final Shop shop = new Shop();
+    private final int port = Program.freePort();
+    @TempDir Path directory;
+
+    @BeforeEach
+    void link() {
+        shop.node
+                .held()
+                .announce(
+                        new SiteLink(
+                                "eu",
+                                "us",
+                                0,
+                                SiteLink.State.LINKED,
+                                Instant.EPOCH,
+                                Duration.ZERO,
+                                ""));
+        importOrders(Map.of(Site.FAIL_OVER, "also"));
+    }
+
+    private void importOrders(Map<String, String> metadata) {
+        Instance far = shop.serve(SECOND).withService("orders--us").withMetadata(metadata);
+        shop.node.held().hold(far, Holding.ELSEWHERE);
+        await().atMost(Shop.LIMIT)
+                .until(() -> shop.node.route("orders--us").instances().contains(far));
+    }
+
+    @AfterEach
+    void stop() {
+        shop.close();
+    }
+
+    private void assertFailsOverAndComesBack(Callable<Collection<String>> hosts) {
+        GossipDiscovery near = shop.start(shop.serve(FIRST));
+        Shop.assertSees(hosts, "at the start", FIRST);
+        near.close();
+        Shop.assertSees(hosts, "after the kill", SECOND);
+        shop.start(shop.serve(FIRST));
+        Shop.assertSees(hosts, "after the restart", FIRST);
+        shop.assertNothingRefused();
+    }
+
+    @Test
+    void traefikFailsOverWithTheRuleOfTheLocalInstances() throws Exception {
+        try (Program traefik =
+                new Program(
+                        directory, "traefik", "--configfile=" + write(ConsulClientsTest.TRAEFIK))) {
+            assertFailsOverAndComesBack(() -> Shop.call(port, 10));
+            assertThat(traefik.output()).doesNotContain("ERR");
+        }
+    }
+
+    @Test
+    void digAsksForEachSite() throws Exception {
+        assertThat(dig("orders.service.us.consul")).containsExactly(SECOND);
+        assertThat(dig("orders--us.service.consul")).containsExactly(SECOND);
+        assertThat(dig("orders.service.eu.consul")).isEmpty();
+        assertFailsOverAndComesBack(() -> dig("orders.service.consul"));
+        assertThat(dig("orders.service.eu.consul")).containsExactly(FIRST);
+    }
+
+    @Test
+    void haproxyGivesAnIngressItsShare() throws Exception {
+        importOrders(Map.of(Site.FAIL_OVER, "also", Site.INSTANCES, "9"));
+        shop.start(shop.serve(FIRST).withMetadata(Map.of(Site.MIN_INSTANCES, "6")));
+        try (Program haproxy =
+                new Program(directory, "haproxy", "-db", "-f", write(DnsClientsTest.HAPROXY))) {
+            await().atMost(Shop.LIMIT)
+                    .ignoreExceptions()
+                    .untilAsserted(
+                            () -> {
+                                List<String> hosts = new ArrayList<>();
+                                for (int i = 0; i < 60; i++) {
+                                    hosts.addAll(Shop.call(port, 1));
+                                }
+                                assertThat(hosts)
+                                        .containsOnly(FIRST, SECOND)
+                                        .filteredOn(FIRST::equals)
+                                        .hasSize(10);
+                            });
+            assertThat(haproxy.output()).doesNotContain("ALERT");
+        }
+    }
+
+    @Test
+    void prometheusWithItsDatacenterScrapesNoOtherSite() throws Exception {
+        shop.start(shop.serve(FIRST).withMetadata(Map.of(Site.MIN_INSTANCES, "2")));
+        try (Program prometheus =
+                new Program(
+                        directory,
+                        "prometheus",
+                        "--config.file=" + write(PROMETHEUS),
+                        "--storage.tsdb.path=data",
+                        "--web.listen-address=127.0.0.1:" + port)) {
+            await().atMost(Shop.LIMIT)
+                    .ignoreExceptions()
+                    .until(() -> get("/api/v1/targets").contains(FIRST));
+
+            assertThat(get("/api/v1/targets")).doesNotContain(SECOND);
+            assertThat(prometheus.output()).doesNotContain("level=error");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {SpringLine.CONSUL, SpringLine.EUREKA})
+    void springsClientsCallByNameAndFailOver(String starter) throws Exception {
+        try (Bridge eureka =
+                        Bridge.start(shop.node, BridgeConfig.create().withPort(Api.EUREKA, "0"));
+                Child application =
+                        SpringLine.BOOT_4.start(
+                                starter,
+                                "cart",
+                                port,
+                                List.of(
+                                        "spring.cloud.consul.host=127.0.0.1",
+                                        "spring.cloud.consul.port=" + shop.port(Api.CONSUL),
+                                        "spring.cloud.consul.discovery.register=false",
+                                        "eureka.client.register-with-eureka=false",
+                                        "eureka.client.registry-fetch-interval-seconds=1",
+                                        "eureka.client.service-url.defaultZone=http://127.0.0.1:"
+                                                + eureka.addresses().get(Api.EUREKA).getPort()
+                                                + "/eureka"))) {
+            await().atMost(Shop.LIMIT).until(eureka::isReady);
+            Shop.assertSees(() -> instances("orders--us"), "by name", SECOND);
+            get("/call/orders--us");
+            assertFailsOverAndComesBack(() -> instances("orders"));
+            assertThat(application.output()).contains("Started OldApplication");
+        }
+    }
+
+    private List<String> instances(String service) throws Exception {
+        return get("/instances/" + service).lines().map(it -> URI.create(it).getHost()).toList();
+    }
+
+    private String get(String path) throws Exception {
+        HttpResponse<String> answer = Shop.send(port, "GET", path, "");
+        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+        return answer.body();
+    }
+
+    private List<String> dig(String name) throws Exception {
+        return Program.run(
+                        directory,
+                        "dig",
+                        "@127.0.0.1",
+                        "-p",
+                        "" + shop.port(Api.DNS),
+                        "+short",
+                        name)
+                .lines()
+                .toList();
+    }
+
+    private String write(String configuration) throws IOException {
+        return Files.writeString(
+                        directory.resolve("client.yml"), shop.configure(configuration, port))
+                .toString();
+    }
+}
