@@ -1,6 +1,7 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
 import io.gossipdiscovery.spring.internal.actuator.GossipMeters;
+import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.monitoring.AvoidedInstances;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -19,7 +20,8 @@ import org.springframework.context.annotation.Bean;
 public final class GossipMetricsAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
-    GossipMeters gossipMeters(GossipNode node, AvoidedInstances avoided) {
-        return new GossipMeters(node, avoided);
+    GossipMeters gossipMeters(
+            GossipNode node, AvoidedInstances avoided, ApplicationRouting routing) {
+        return new GossipMeters(node, avoided, routing.router());
     }
 }

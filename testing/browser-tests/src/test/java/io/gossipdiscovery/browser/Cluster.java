@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static java.lang.Boolean.TRUE;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.internal.node.Network;
 import io.gossipdiscovery.internal.node.RunningNode;
@@ -12,6 +13,7 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.spring.discovery.InstanceFilter;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.test.internal.MemoryNetwork;
@@ -30,6 +32,7 @@ import org.springframework.http.HttpStatus;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -174,6 +177,34 @@ final class Cluster implements AutoCloseable {
     /** Lets the member of an instance hold another one. */
     void hold(String id, Instance held, Holding holding) {
         members.get(id).held().hold(held, holding);
+    }
+
+    /** Lets the member of an instance report a link from the site eu to another one. */
+    void link(String id, String site, SiteLink.State state, String problem) {
+        int order = site.equals("us") ? 0 : 1;
+        Duration roundTrip = Duration.ofMillis(82 + 90 * order);
+        members.get(id)
+                .held()
+                .announce(
+                        new SiteLink("eu", site, order, state, Instant.now(), roundTrip, problem));
+    }
+
+    /** Lets the member of an instance hold the imports of a service such as {@code orders--us}. */
+    void imports(String id, String name, int count, Map<String, String> metadata) {
+        for (int i = 1; i <= count; i++) {
+            String host = "10.9.%d.%d".formatted(i / 250, i % 250 + 1);
+            Instance instance = Instance.of(name, Site.withoutSite(name) + "-" + i, host, 8080);
+            hold(id, instance.withMetadata(metadata), Holding.ELSEWHERE);
+        }
+    }
+
+    /** Lets an instance say how many its service needs in this site. */
+    void need(String id, int instances) {
+        GossipDiscovery member = members.get(id);
+        Instance instance = member.registered().get(0);
+        Map<String, String> metadata = new HashMap<>(instance.metadata());
+        metadata.put(Site.MIN_INSTANCES, Integer.toString(instances));
+        member.register(instance.withMetadata(metadata));
     }
 
     /** Adds a fact to the settings of an instance's member. */

@@ -64,6 +64,7 @@ class LargeClusterController {
                 members,
                 services,
                 real.absent(),
+                real.sites(),
                 real.events(),
                 real.counters(),
                 real.calls(),

@@ -1,6 +1,8 @@
 package io.gossipdiscovery.browser;
 
+import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.model.SiteLink;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -9,6 +11,8 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 
 /** Makes the pictures of the documentation from a running cluster, see CONTRIBUTING.md. */
 @RequiresChromium
@@ -90,6 +94,30 @@ class PicturesTest {
         cluster.awaitAgreement();
         browser.await(".counts", "agree");
         save("avoided", "body", "#called-less + .rows");
+    }
+
+    @Test
+    void spillOverAndASilentSite() throws IOException {
+        cluster.start("cart", "1.14.2", 1, 6);
+        cluster.start("edge", "1.2.0", 1, 2);
+        cluster.start("orders", "2.4.0", 1, 6);
+        cluster.awaitCallable(15);
+        cluster.need("orders-1", 6);
+        for (String edge : List.of("edge-1", "edge-2")) {
+            cluster.link(edge, "us", SiteLink.State.LINKED, "");
+            cluster.link(edge, "ap", SiteLink.State.SILENT, "ap uses another key");
+            cluster.imports(edge, "ledger--us", 3, Map.of());
+            cluster.imports(edge, "orders--us", 8, Map.of(Site.FAIL_OVER, Site.UNLISTED));
+            cluster.imports(edge, "orders--ap", 4, Map.of(Site.FAIL_OVER, Site.UNLISTED));
+        }
+        browser.open(cluster.url("/actuator/gossip"));
+
+        List.of("orders-3", "orders-4", "orders-5", "orders-6").forEach(cluster::kill);
+
+        browser.await(".counts", "4 dead");
+        cluster.awaitAgreement();
+        browser.await(".counts", "agree");
+        save("sites", "body", ".sites");
     }
 
     private void save(String name, String first, String last) throws IOException {

@@ -5,8 +5,6 @@ import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.diagnostics.EndedInstance;
 import io.gossipdiscovery.diagnostics.EndedInstance.Cause;
-import io.gossipdiscovery.diagnostics.Explanation;
-import io.gossipdiscovery.diagnostics.Explanation.Agreement;
 import io.gossipdiscovery.diagnostics.Explanation.Status;
 import io.gossipdiscovery.diagnostics.HistoryEntry;
 import io.gossipdiscovery.internal.common.SimilarNames;
@@ -14,7 +12,6 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.routing.CallHistory;
 import io.gossipdiscovery.routing.CallHistory.Failures;
 import io.gossipdiscovery.routing.Route;
@@ -34,6 +31,8 @@ import io.gossipdiscovery.spring.internal.monitoring.CalledServices;
 import io.gossipdiscovery.spring.internal.monitoring.CalledServices.Found;
 import io.gossipdiscovery.spring.internal.monitoring.CalledServices.Tries;
 import io.gossipdiscovery.spring.internal.monitoring.InstanceFigures;
+import io.gossipdiscovery.spring.internal.monitoring.SitesDescriptor;
+import io.gossipdiscovery.spring.internal.monitoring.SitesDescriptor.FailOverDescriptor;
 import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
 
 import org.jspecify.annotations.Nullable;
@@ -50,7 +49,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Describes the members, instances and events that a node knows at one moment. */
 final class ClusterDescriber {
@@ -63,6 +64,9 @@ final class ClusterDescriber {
     private final @Nullable GossipServiceRegistry registry;
     private final CallHistory history;
     private final List<Member> members;
+    private final Catalog catalog;
+    private final Function<String, Route> routes;
+    private final AvoidedInstances avoided;
     private final long nowNanos = System.nanoTime();
     private final Instant now = Instant.ofEpochMilli(System.currentTimeMillis());
 
@@ -86,21 +90,30 @@ final class ClusterDescriber {
             AvoidedInstances avoided) {
         this.running = running;
         this.registry = registry;
+        this.avoided = avoided;
         this.history = routing.history();
         members = running.members();
         // A node records an end before it changes its members, so this order misses no service.
         for (EndedInstance it : running.diagnostics().endedInstances()) {
             ended.computeIfAbsent(it.instance().service(), name -> new ArrayList<>()).add(0, it);
         }
+        catalog = running.catalog();
+        routes = service -> routing.router().route(catalog, service, nowNanos);
         called.list(now).forEach(it -> tries.put(it.service(), it));
-        Catalog catalog = running.catalog();
         for (String service : catalog.services()) {
-            Route route = routing.router().route(catalog, service, nowNanos);
-            route.entries().forEach(entry -> add(entry, null));
-            route.leftOut().forEach(this::add);
-            catalog.all(service).stream().filter(CatalogEntry::isHeld).forEach(held::add);
-            avoided.figures(route, nowNanos).forEach(it -> figures.put(Key.of(it.entry()), it));
+            addRoute(service);
+            catalog.all(service).stream()
+                    .filter(it -> it.isHeld() && it.site().isEmpty())
+                    .forEach(held::add);
         }
+    }
+
+    private void addRoute(String service) {
+        Route route = routes.apply(service);
+        route.entries().forEach(entry -> add(entry, null));
+        route.leftOut().forEach(this::add);
+        route.remoteLeftOut().forEach(this::add);
+        avoided.figures(route, nowNanos).forEach(it -> figures.put(Key.of(it.entry()), it));
     }
 
     private void add(CatalogEntry entry, @Nullable Reason reason) {
@@ -132,9 +145,16 @@ final class ClusterDescriber {
         return hash;
     }
 
-    /** Describes the latest calls to each instance of the services that this application calls. */
+    /** Describes the latest calls to each instance in this site that this application calls. */
     List<FiguresDescriptor> figures() {
-        return figures.values().stream().map(FiguresDescriptor::of).toList();
+        return figures.values().stream()
+                .filter(it -> it.entry().site().isEmpty())
+                .map(FiguresDescriptor::of)
+                .toList();
+    }
+
+    @Nullable SitesDescriptor sites() {
+        return SitesDescriptor.of(catalog, members, routes);
     }
 
     /** Describes the failed calls to the first of a member's instances that has any. */
@@ -151,7 +171,12 @@ final class ClusterDescriber {
     }
 
     List<MemberDescriptor> members() {
-        return members.stream().map(this::describe).toList();
+        return members.stream()
+                .map(
+                        it ->
+                                MemberDescriptor.of(
+                                        it, running.diagnostics().explain(it.id().address())))
+                .toList();
     }
 
     /** Returns the instances by service. Their order is the same on all nodes. */
@@ -188,40 +213,59 @@ final class ClusterDescriber {
                             .toList()
                             .forEach(instances::add);
                 });
-        tries.keySet().forEach(service -> services.putIfAbsent(service, List.of()));
+        // A name with a site may have got instances since its last call.
+        Stream.concat(
+                        tries.keySet().stream().filter(it -> catalog.all(it).isEmpty()),
+                        catalog.services().stream()
+                                .filter(it -> routes.apply(it).failOver().isPresent()))
+                .forEach(service -> services.putIfAbsent(service, List.of()));
         return services;
     }
 
     /** Describes those of the {@link #services} that are missing in the cluster. */
     List<ServiceDescriptor> absent(Map<String, List<InstanceDescriptor>> services) {
         return services.keySet().stream()
-                .map(name -> describe(name, services))
-                .filter(it -> it.state() != ServiceState.CALLABLE)
-                .filter(it -> it.state() != ServiceState.NO_REPLY)
-                .filter(it -> it.state() != ServiceState.NOT_CALLABLE)
+                .map(name -> describe(name, services, List.of()))
+                .filter(
+                        it ->
+                                it.state() == ServiceState.OTHER_REGISTRY
+                                        || it.instances().stream()
+                                                .noneMatch(ClusterDescriber::runs))
                 .toList();
     }
 
     /** Describes the service with this name, in any case. */
     Optional<ServiceDescriptor> service(String name) {
         Map<String, List<InstanceDescriptor>> services = services();
+        List<CatalogEntry> all = catalog.all(name);
+        if (!all.isEmpty() && all.get(0).site().isPresent()) {
+            addRoute(name);
+            services.put(name, all.stream().map(this::describe).toList());
+        }
         return services.keySet().stream()
                 .filter(name::equalsIgnoreCase)
                 .findFirst()
-                .map(known -> describe(known, services));
+                .map(known -> describe(known, services, catalog.remote(known)));
     }
 
     private ServiceDescriptor describe(
-            String name, Map<String, List<InstanceDescriptor>> services) {
+            String name,
+            Map<String, List<InstanceDescriptor>> services,
+            List<CatalogEntry> remote) {
         List<InstanceDescriptor> instances = services.getOrDefault(name, List.of());
         List<EndedInstance> ends = ended.getOrDefault(name, List.of());
         Instant lastEnd = ends.isEmpty() ? null : ends.get(0).at();
         Tries tried = tries.get(name);
         ServiceState state = state(instances, lastEnd, tried);
+        FailOverDescriptor failOver = FailOverDescriptor.of(routes.apply(name)).orElse(null);
+        if (failOver != null && failOver.here() == 0) {
+            state = failOver.lastResort() ? ServiceState.NO_REPLY : ServiceState.FAILED_OVER;
+        }
         List<String> similar = List.of();
         if (state == ServiceState.UNKNOWN) {
             List<String> known = new ArrayList<>(services.keySet());
             known.removeIf(it -> services.getOrDefault(it, List.of()).isEmpty() && !existed(it));
+            catalog.sites().forEach(site -> known.addAll(site.services()));
             similar = SimilarNames.of(name, known);
         }
         Instant failingSince =
@@ -230,14 +274,16 @@ final class ClusterDescriber {
                 name,
                 state,
                 instances.stream().anyMatch(ClusterDescriber::runs) ? null : lastEnd,
-                state == ServiceState.CALLABLE ? null : failingSince,
+                state == ServiceState.CALLABLE || failOver != null ? null : failingSince,
                 instances,
                 figures.values().stream()
                         .filter(it -> it.entry().instance().service().equalsIgnoreCase(name))
                         .map(FiguresDescriptor::of)
                         .toList(),
                 ends.stream().limit(MAX_ENDED).map(EndDescriptor::of).toList(),
-                similar);
+                similar,
+                failOver,
+                remote.isEmpty() ? null : remote.stream().map(this::describe).toList());
     }
 
     private boolean existed(String service) {
@@ -279,28 +325,6 @@ final class ClusterDescriber {
                 .filter(event -> event.kind() != HistoryEntry.Kind.SUSPECTED)
                 .map(EventDescriptor::of)
                 .toList();
-    }
-
-    private MemberDescriptor describe(Member member) {
-        Explanation explanation = running.diagnostics().explain(member.id().address());
-        Status status = explanation.status();
-        Agreement agreement = explanation.agreement();
-        boolean disagrees = Boolean.FALSE.equals(agreement.isSame());
-        return new MemberDescriptor(
-                member.name(),
-                member.id().address().toString(),
-                member.id().toString(),
-                member.status(),
-                member.isFlapping(),
-                member.id().started(),
-                status.since(),
-                member.metadata().<Map<String, String>>map(NodeMetadata::labels).orElse(Map.of()),
-                member.instances().stream().map(Instance::service).toList(),
-                status.evidence(),
-                status.evidence() == null ? null : status.reporters(),
-                member.status() == MemberStatus.SUSPECT ? status.deadAt() : null,
-                agreement.isSame(),
-                disagrees ? agreement.differentSince() : null);
     }
 
     private InstanceDescriptor describe(Member member, Instance instance, Status status) {

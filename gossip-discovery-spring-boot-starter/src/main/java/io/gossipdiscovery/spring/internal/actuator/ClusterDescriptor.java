@@ -1,6 +1,9 @@
 package io.gossipdiscovery.spring.internal.actuator;
 
 import io.gossipdiscovery.diagnostics.EndedInstance;
+import io.gossipdiscovery.diagnostics.Explanation;
+import io.gossipdiscovery.diagnostics.Explanation.Agreement;
+import io.gossipdiscovery.diagnostics.Explanation.Status;
 import io.gossipdiscovery.diagnostics.HistoryEntry;
 import io.gossipdiscovery.diagnostics.SettingsComparison;
 import io.gossipdiscovery.model.FailureEvidence;
@@ -8,10 +11,12 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.routing.CallStatistics;
 import io.gossipdiscovery.routing.Route.Reason;
 import io.gossipdiscovery.spring.internal.actuator.ServiceDescriptor.EndDescriptor;
 import io.gossipdiscovery.spring.internal.monitoring.InstanceFigures;
+import io.gossipdiscovery.spring.internal.monitoring.SitesDescriptor;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
@@ -29,9 +34,11 @@ import java.util.stream.Stream;
  * @param version token that changes whenever members, services or events change
  * @param members all members, this node first; dead ones until the node forgets them
  * @param services instances by service name, also the dead ones. A service that existed in the last
- *     hour, or that this application has tried to call, may have none
+ *     hour, or that this application has tried to call, may have none. Imports from other sites are
+ *     not among them
  * @param absent the services without a running instance, and those whose calls go to another
  *     registry
+ * @param sites the other sites; also null if this site has no link node
  * @param events what happened in the last hour, oldest first
  * @param counters totals since the node started, such as sent packets, by name
  * @param calls what this application has seen of the instances that it calls. The figures change
@@ -46,6 +53,7 @@ public record ClusterDescriptor(
         @Nullable List<MemberDescriptor> members,
         @Nullable Map<String, List<InstanceDescriptor>> services,
         @Nullable List<ServiceDescriptor> absent,
+        @Nullable SitesDescriptor sites,
         @Nullable List<EventDescriptor> events,
         @Nullable Map<String, Long> counters,
         List<FiguresDescriptor> calls,
@@ -81,7 +89,30 @@ public record ClusterDescriptor(
             @Nullable Integer reporters,
             @Nullable Instant deadAt,
             @Nullable Boolean agrees,
-            @Nullable Instant disagreesSince) {}
+            @Nullable Instant disagreesSince) {
+        static MemberDescriptor of(Member member, Explanation explanation) {
+            Status status = explanation.status();
+            Agreement agreement = explanation.agreement();
+            boolean disagrees = Boolean.FALSE.equals(agreement.isSame());
+            return new MemberDescriptor(
+                    member.name(),
+                    member.id().address().toString(),
+                    member.id().toString(),
+                    member.status(),
+                    member.isFlapping(),
+                    member.id().started(),
+                    status.since(),
+                    member.metadata()
+                            .<Map<String, String>>map(NodeMetadata::labels)
+                            .orElse(Map.of()),
+                    member.instances().stream().map(Instance::service).toList(),
+                    status.evidence(),
+                    status.evidence() == null ? null : status.reporters(),
+                    member.status() == MemberStatus.SUSPECT ? status.deadAt() : null,
+                    agreement.isSame(),
+                    disagrees ? agreement.differentSince() : null);
+        }
+    }
 
     /**
      * An instance of a service.

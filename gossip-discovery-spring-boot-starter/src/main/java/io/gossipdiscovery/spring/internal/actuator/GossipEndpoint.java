@@ -147,7 +147,8 @@ public final class GossipEndpoint {
         List<FiguresDescriptor> calls = describer.figures();
         if (version.equals(lastVersion)) {
             return new ClusterDescriptor(
-                    now, version, cluster, self, null, null, null, null, null, calls, settings);
+                    now, version, cluster, self, null, null, null, null, null, null, calls,
+                    settings);
         }
 
         Map<String, List<InstanceDescriptor>> services = describer.services();
@@ -159,6 +160,7 @@ public final class GossipEndpoint {
                 describer.members(),
                 services,
                 describer.absent(services),
+                describer.sites(),
                 describer.events(),
                 running.diagnostics().counters(),
                 calls,

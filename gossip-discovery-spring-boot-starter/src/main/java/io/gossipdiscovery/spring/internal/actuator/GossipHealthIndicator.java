@@ -1,6 +1,8 @@
 package io.gossipdiscovery.spring.internal.actuator;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.diagnostics.EncryptionStatus;
 import io.gossipdiscovery.diagnostics.SeedLookup;
 import io.gossipdiscovery.model.Address;
@@ -13,6 +15,7 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -56,6 +59,7 @@ public final class GossipHealthIndicator implements HealthIndicator {
                                                 running.diagnostics().isIsolated()
                                                         ? isolated
                                                         : Status.UP));
+        addSites(running.catalog(), health);
         return health.withDetail("self", running.self().toString())
                 .withDetail("cluster", node.config().cluster())
                 .withDetail("peers", peers(running, members))
@@ -72,6 +76,24 @@ public final class GossipHealthIndicator implements HealthIndicator {
                         "membersWithoutLastKey",
                         encryption.membersWithoutLastKey().stream().map(Address::toString).toList())
                 .build();
+    }
+
+    /** Another site never changes the status, because a restart here would not mend it. */
+    private static void addSites(Catalog catalog, Health.Builder health) {
+        Map<String, String> states = new LinkedHashMap<>();
+        Map<String, List<String>> problems = new LinkedHashMap<>();
+        for (Site site : catalog.sites()) {
+            states.put(site.name(), site.state().name().toLowerCase(Locale.ROOT));
+            if (!site.problems().isEmpty()) {
+                problems.put(site.name(), site.problems());
+            }
+        }
+        catalog.home()
+                .ifPresent(
+                        home ->
+                                health.withDetail("site", home)
+                                        .withDetail("sites", states)
+                                        .withDetail("siteProblems", problems));
     }
 
     /** Returns the number of other live nodes. */

@@ -2,12 +2,16 @@ package io.gossipdiscovery.spring.internal.actuator;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.routing.CallStatistics.State;
+import io.gossipdiscovery.routing.Router;
+import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.gossipdiscovery.spring.internal.actuator.SelfDescriptor.Encryption;
 import io.gossipdiscovery.spring.internal.monitoring.AvoidedInstances;
+import io.gossipdiscovery.spring.internal.monitoring.SiteMeters;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -15,9 +19,14 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 
 import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
+import org.springframework.context.ApplicationListener;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -28,15 +37,19 @@ import java.util.function.ToDoubleFunction;
  * {@code gossip.cluster} and {@code gossip.service} are prefixed to avoid a clash with the {@code
  * cluster} and {@code service} labels that Prometheus often adds.
  */
-public final class GossipMeters implements MeterBinder {
+public final class GossipMeters implements MeterBinder, ApplicationListener<HeartbeatEvent> {
     private static final String CLUSTER = "gossip.cluster";
     private static final String SERVICE = "gossip.service";
     private static final String REJECTED = "rejected.";
 
     private final GossipNode node;
     private final AvoidedInstances avoided;
+    private final Router router;
+    private final Set<String> called = ConcurrentHashMap.newKeySet();
+    private final List<SiteMeters> sites = new CopyOnWriteArrayList<>();
 
-    public GossipMeters(GossipNode node, AvoidedInstances avoided) {
+    public GossipMeters(GossipNode node, AvoidedInstances avoided, Router router) {
+        this.router = router;
         this.node = node;
         this.avoided = avoided;
     }
@@ -51,10 +64,24 @@ public final class GossipMeters implements MeterBinder {
         bindRejections(registry);
         bindThrottled(registry, "bytes_per_second", "gossip.throttled");
         bindThrottled(registry, "metadata_changes", "metadata.throttled");
+        sites.add(new SiteMeters(node, router, registry));
+        updateSites();
+    }
+
+    /** Each change of the catalog causes this event. */
+    @Override
+    public void onApplicationEvent(HeartbeatEvent event) {
+        updateSites();
+    }
+
+    private void updateSites() {
+        sites.forEach(it -> it.update(called));
     }
 
     /** Registers the gauges of a called service. Returns the one of its callable instances. */
     public Gauge bindCalledService(MeterRegistry registry, String service, DiscoveryClient client) {
+        called.add(service);
+        updateSites();
         for (State reason : List.of(State.FAILING, State.SLOW)) {
             gauge("gossip.avoided.instances", running -> countAvoided(service, reason))
                     .tags(SERVICE, service, "reason", text(reason))
@@ -63,11 +90,10 @@ public final class GossipMeters implements MeterBinder {
                                     + " seconds, by reason: failing or slow")
                     .register(registry);
         }
-        return Gauge.builder(
-                        "gossip.callable.instances", client, it -> it.getInstances(service).size())
+        return Gauge.builder("gossip.callable.instances", client, it -> countCallable(service, it))
                 .tags(CLUSTER, node.config().cluster(), SERVICE, service)
                 .description(
-                        "Instances that this application can call, for each service it has called")
+                        "Instances that this application can call without fail-over, for each service it has called")
                 .register(registry);
     }
 
@@ -83,7 +109,7 @@ public final class GossipMeters implements MeterBinder {
             gauge("gossip.instances", running -> count(running.catalog(), status))
                     .tag("status", text(status))
                     .description(
-                            "Instances of all services by status, such as up, draining or down")
+                            "Instances of all services in this site by status, such as up, draining or down")
                     .register(registry);
         }
     }
@@ -196,9 +222,22 @@ public final class GossipMeters implements MeterBinder {
         return node -> node.running().map(value::applyAsDouble).orElse(0.0);
     }
 
+    /** Counts imports only for a name with a site, so that fail-over hides no outage. */
+    private static long countCallable(String service, DiscoveryClient client) {
+        boolean namesSite = Site.siteOf(service).isPresent();
+        return client.getInstances(service).stream()
+                .filter(
+                        it ->
+                                namesSite
+                                        || !(it instanceof GossipServiceInstance)
+                                        || !it.getMetadata().containsKey(Site.FAIL_OVER))
+                .count();
+    }
+
     private long countAvoided(String service, State reason) {
         return avoided.figures(service, System.nanoTime()).stream()
                 .filter(it -> it.state() == reason && it.isLasting())
+                .filter(it -> it.entry().site().isEmpty())
                 .count();
     }
 
@@ -209,7 +248,7 @@ public final class GossipMeters implements MeterBinder {
     private static long count(Catalog catalog, InstanceStatus status) {
         return catalog.services().stream()
                 .flatMap(service -> catalog.all(service).stream())
-                .filter(entry -> entry.instance().status() == status)
+                .filter(entry -> entry.site().isEmpty() && entry.instance().status() == status)
                 .count();
     }
 

@@ -4,6 +4,7 @@ import io.gossipdiscovery.diagnostics.EndedInstance;
 import io.gossipdiscovery.model.FailureEvidence;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.FiguresDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.InstanceDescriptor;
+import io.gossipdiscovery.spring.internal.monitoring.SitesDescriptor.FailOverDescriptor;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
@@ -21,6 +22,9 @@ import java.util.List;
  * @param calls what this application has seen of them, and why some get fewer calls
  * @param ended the latest instances that ended in the last hour, latest first
  * @param similar for a service that is UNKNOWN, known services with a similar name
+ * @param failOver which calls leave this site; null if none do
+ * @param remote the instances of other sites to which the service can fail over; null if there are
+ *     none, and in the list of absent services
  */
 public record ServiceDescriptor(
         String name,
@@ -30,14 +34,18 @@ public record ServiceDescriptor(
         List<InstanceDescriptor> instances,
         List<FiguresDescriptor> calls,
         List<EndDescriptor> ended,
-        List<String> similar)
+        List<String> similar,
+        @Nullable FailOverDescriptor failOver,
+        @Nullable List<InstanceDescriptor> remote)
         implements OperationResponseBody {
 
     /** Whether a service gets calls from this application. */
     public enum ServiceState {
         /** At least one running instance gets calls, and replies to probes. */
         CALLABLE,
-        /** Calls go only to instances that do not reply to probes. */
+        /** All calls go to another site. */
+        FAILED_OVER,
+        /** Calls go only to instances that do not reply to probes, or whose site is in doubt. */
         NO_REPLY,
         /** Instances run, but none of them gets calls. Each has its reason. */
         NOT_CALLABLE,

@@ -2,12 +2,14 @@ package io.gossipdiscovery.spring.internal.discovery;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.routing.Router;
 import io.gossipdiscovery.spring.discovery.MemberChangedEvent;
 import io.gossipdiscovery.spring.discovery.ServiceInstancesChangedEvent;
+import io.gossipdiscovery.spring.discovery.SiteChangedEvent;
 import io.gossipdiscovery.spring.internal.node.DaemonThreads;
 import io.gossipdiscovery.spring.node.GossipNode;
 
@@ -28,8 +30,8 @@ import java.util.concurrent.ExecutorService;
 
 /**
  * Publishes application events when members or services change: {@link MemberChangedEvent}, {@link
- * ServiceInstancesChangedEvent} and Spring Cloud's {@link HeartbeatEvent}, which refreshes the
- * routes of gateways.
+ * SiteChangedEvent}, {@link ServiceInstancesChangedEvent} and Spring Cloud's {@link
+ * HeartbeatEvent}, which refreshes the routes of gateways.
  *
  * <p>Listeners run sequentially on a dedicated thread. A slow listener delays later events.
  */
@@ -43,9 +45,10 @@ public final class ChangePublisher implements SmartLifecycle, AutoCloseable {
     private final List<Subscription> subscriptions = new ArrayList<>();
     private final ExecutorService thread = DaemonThreads.named("gossip-events");
 
-    // members, services and heartbeats are confined to the gossip-events thread.
+    // members, sites, services and heartbeats are confined to the gossip-events thread.
     private Map<Address, Member> members = Map.of();
     private Map<String, List<ServiceInstance>> services = Map.of();
+    private Map<String, Site> sites = Map.of();
     private long heartbeats;
 
     /**
@@ -105,7 +108,21 @@ public final class ChangePublisher implements SmartLifecycle, AutoCloseable {
         }
     }
 
+    private void sitesChanged(List<Site> current) {
+        Map<String, Site> previous = new TreeMap<>(sites);
+        sites = new HashMap<>();
+        for (Site site : current) {
+            sites.put(site.name(), site);
+            Site before = previous.remove(site.name());
+            if (before == null || before.state() != site.state()) {
+                publish(new SiteChangedEvent(site.name(), before, site));
+            }
+        }
+        previous.forEach((name, gone) -> publish(new SiteChangedEvent(name, gone, null)));
+    }
+
     private void catalogChanged(Catalog catalog) {
+        sitesChanged(catalog.sites());
         Map<String, List<ServiceInstance>> previous = services;
         services = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         for (String name : catalog.services()) {

@@ -9,6 +9,7 @@ import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.routing.CallHistory.Target;
 import io.gossipdiscovery.routing.CallStatistics;
 import io.gossipdiscovery.routing.CallStatistics.State;
+import io.gossipdiscovery.routing.FailOver;
 import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.discovery.EventMember;
@@ -27,6 +28,7 @@ import org.springframework.cloud.client.loadbalancer.Response;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -39,7 +41,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Says which instances get fewer calls from this application, and why. Logs when that begins and
- * ends. Thread-safe. Its thread runs only while there are calls, or avoided instances.
+ * ends, and when calls leave the site. Thread-safe. Its thread runs only while there are calls, or
+ * avoided instances.
  *
  * <p>The balancer tries a bad instance again from time to time, and calls it normal meanwhile. This
  * class joins what comes before and after such a try to one period.
@@ -58,6 +61,7 @@ public final class AvoidedInstances
     private final ApplicationRouting routing;
     private final Map<Target, Period> periods = new ConcurrentHashMap<>();
     private final ScheduledExecutorService thread = DaemonThreads.named("gossip-avoided");
+    private final FailOverLog failOverLog = new FailOverLog();
     private final AtomicBoolean isScheduled = new AtomicBoolean();
 
     public AvoidedInstances(GossipNode node, ApplicationRouting routing) {
@@ -146,7 +150,7 @@ public final class AvoidedInstances
                     () -> {
                         isScheduled.set(false);
                         review(System.nanoTime());
-                        if (!periods.isEmpty()) {
+                        if (!periods.isEmpty() || !failOverLog.isEmpty()) {
                             scheduleReview();
                         }
                     },
@@ -160,12 +164,14 @@ public final class AvoidedInstances
         Catalog catalog = node.catalog();
         List<InstanceFigures> avoided = new ArrayList<>();
         Set<Target> callable = new HashSet<>();
+        Map<String, FailOver> failOvers = new HashMap<>();
         Set<String> services = new LinkedHashSet<>(catalog.services());
         catalog.sites().forEach(site -> services.addAll(site.services()));
         for (String service : services) {
             if (isCalled(catalog.all(service), nowNanos)
                     || isCalled(catalog.remote(service), nowNanos)) {
                 Route route = routing.router().route(catalog, service, nowNanos);
+                route.failOver().ifPresent(it -> failOvers.put(service, it));
                 route.entries().forEach(it -> callable.add(Target.of(it.instance())));
                 figures(route, nowNanos).stream()
                         .filter(
@@ -186,6 +192,7 @@ public final class AvoidedInstances
                     }
                 });
         avoided.forEach(it -> extend(it, nowNanos));
+        failOverLog.review(failOvers, nowNanos);
     }
 
     /** Keeps the application's filters from running for services that it does not call. */

@@ -72,8 +72,7 @@ class MetersTest {
     }
 
     /** Returns the value of a metric that has a label with this value. */
-    private static double read(
-            ConfigurableApplicationContext context, String metric, String label) {
+    static double read(ConfigurableApplicationContext context, String metric, String label) {
         return get(context, "prometheus")
                 .lines()
                 .filter(line -> line.startsWith(metric + "{") && line.contains(label + "\""))

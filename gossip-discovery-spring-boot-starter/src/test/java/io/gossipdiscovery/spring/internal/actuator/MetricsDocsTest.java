@@ -3,6 +3,11 @@ package io.gossipdiscovery.spring.internal.actuator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.gossipdiscovery.catalog.HeldInstances;
+import io.gossipdiscovery.catalog.Site;
+import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.node.GossipNode;
 
@@ -17,7 +22,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
@@ -35,7 +42,8 @@ class MetricsDocsTest {
     private static final String TABLE = "| metric | labels | meaning |\n|---|---|---|\n";
 
     /** Labels whose values depend on the application. */
-    private static final Set<String> OWN_LABELS = Set.of("gossip_cluster", "gossip_service");
+    private static final Set<String> OWN_LABELS =
+            Set.of("gossip_cluster", "gossip_service", "gossip_site");
 
     /** Labels that Prometheus adds. */
     private static final Set<String> TARGET_LABELS = Set.of("job", "instance", "namespace");
@@ -54,7 +62,15 @@ class MetricsDocsTest {
                         "shop", "management.endpoints.web.exposure.include=metrics,prometheus");
         GossipNode node = shop.getBean(GossipNode.class);
         await().atMost(LIMIT).until(() -> !node.discovery().route("shop").entries().isEmpty());
+        HeldInstances held = node.discovery().held();
+        held.announce(new SiteLink("eu", "us", 0, SiteLink.State.LINKED, Instant.now(), LIMIT, ""));
+        held.hold(
+                Instance.of("shop--us", "shop-1", "10.9.0.1", 80)
+                        .withMetadata(Map.of(Site.FAIL_OVER, "")),
+                Holding.ELSEWHERE);
         Applications.call(shop, "shop");
+        await().atMost(LIMIT)
+                .until(() -> MetersTest.get(shop, "prometheus").contains("gossip_failover"));
         scraped =
                 MetersTest.get(shop, "prometheus")
                         .lines()

@@ -12,6 +12,12 @@ export interface CallDescriptor {
     reason: string;
 }
 
+export type CallStatisticsState =
+    | 'NORMAL'
+    | 'WARMING_UP'
+    | 'FAILING'
+    | 'SLOW';
+
 export type CallStatus =
     | 'UP'
     | 'WARMING_UP'
@@ -42,6 +48,7 @@ export interface ClusterDescriptor {
     members?: MemberDescriptor[];
     services?: Record<string, InstanceDescriptor[]>;
     absent?: ServiceDescriptor[];
+    sites?: SitesDescriptor;
     events?: EventDescriptor[];
     counters?: Record<string, number>;
     calls: FiguresDescriptor[];
@@ -131,6 +138,14 @@ export type ExplanationKind =
     | 'REFUTED'
     | 'RESTARTED';
 
+export interface FailOverDescriptor {
+    text: string;
+    here: number;
+    needed: number;
+    shares: Record<string, number>;
+    lastResort: boolean;
+}
+
 export type Failure =
     | 'CONNECTION_REFUSED'
     | 'NO_REPLY'
@@ -150,7 +165,7 @@ export interface FiguresDescriptor {
     running: number;
     ended: number;
     failed: number;
-    state: State;
+    state: CallStatisticsState;
     why?: string;
     lasting: boolean;
 }
@@ -180,6 +195,14 @@ export interface HolderDescriptor {
     gone: boolean;
 }
 
+export interface ImportDescriptor {
+    name: string;
+    failOver: boolean;
+    ingress: boolean;
+    instances: number;
+    leftOut: Record<string, number>;
+}
+
 export interface InstanceDescriptor {
     id: string;
     host: string;
@@ -205,6 +228,11 @@ export type InstanceStatus =
     | 'OUT_OF_SERVICE'
     | 'DOWN'
     | 'UNKNOWN';
+
+export interface LinkDescriptor {
+    name: string;
+    state?: SiteLinkState;
+}
 
 export interface MemberDescriptor {
     name: string;
@@ -247,7 +275,9 @@ export type Reason =
     | 'DRAINING'
     | 'CALL_FAILED'
     | 'LOST'
-    | 'EJECTED';
+    | 'EJECTED'
+    | 'SITE_SILENT'
+    | 'STANDBY';
 
 export interface RejectedSender {
     from: string;
@@ -294,10 +324,13 @@ export interface ServiceDescriptor {
     calls: FiguresDescriptor[];
     ended: EndDescriptor[];
     similar: string[];
+    failOver?: FailOverDescriptor;
+    remote?: InstanceDescriptor[];
 }
 
 export type ServiceState =
     | 'CALLABLE'
+    | 'FAILED_OVER'
     | 'NO_REPLY'
     | 'NOT_CALLABLE'
     | 'NO_INSTANCE'
@@ -318,11 +351,29 @@ export interface SettingsComparisonDifference {
     members: string[];
 }
 
-export type State =
-    | 'NORMAL'
-    | 'WARMING_UP'
-    | 'FAILING'
-    | 'SLOW';
+export interface SiteDescriptor {
+    name: string;
+    state: SiteLinkState;
+    since?: Instant;
+    roundTripMillis?: number;
+    links: LinkDescriptor[];
+    workingLinks: number;
+    imports: ImportDescriptor[];
+    problems: string[];
+}
+
+export type SiteLinkState =
+    | 'LINKED'
+    | 'CONNECTING'
+    | 'SILENT'
+    | 'LOST'
+    | 'EXPORT_ONLY';
+
+export interface SitesDescriptor {
+    home: string;
+    others: SiteDescriptor[];
+    failOvers: Record<string, FailOverDescriptor>;
+}
 
 export interface StateDescriptor {
     state: CallStatus;

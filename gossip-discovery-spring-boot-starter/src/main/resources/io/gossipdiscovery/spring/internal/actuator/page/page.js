@@ -5,6 +5,7 @@ import { labelOf } from './facts/cluster.js';
 import { listEntries } from './facts/history.js';
 import { findRollouts } from './facts/rollouts.js';
 import { search } from './facts/search.js';
+import { searchSites } from './facts/sites.js';
 import { clockWithSeconds } from './facts/text.js';
 import { element } from './lib/dom.js';
 import { drawShape, html, memoize, render } from './lib/draw.js';
@@ -17,11 +18,13 @@ import { drawNotCalled } from './sections/not-called.js';
 import { drawPanel } from './sections/panel.js';
 import { drawSentence } from './sections/sentence.js';
 import { drawServices, drawTooltip, layoutFor } from './sections/services.js';
+import { drawSites } from './sections/sites.js';
 import { drawThisNode } from './sections/this-node.js';
 import { places } from './sections/tiles.js';
 import { drawTryIt } from './sections/try-it.js';
 import { makeTilesReachable } from './tile-focus.js';
 
+/** @import { SiteDescriptor } from './endpoint.js' */
 /** @import { AbsentService, Cluster, Instance, Page, View } from './types.js' */
 
 /**
@@ -89,6 +92,9 @@ const findInstances = memoize((cluster, query) => search(cluster.instances, quer
 /** @type {(cluster: Cluster, query: string) => AbsentService[]} */
 const findAbsent = memoize((cluster, query) => searchAbsent(cluster.absent, query, cluster.services));
 
+/** @type {(cluster: Cluster, query: string) => SiteDescriptor[]} */
+const findSites = memoize(searchSites);
+
 /**
  * Returns what the page shows, with everything that its sections need, or undefined before the first answer.
  *
@@ -114,6 +120,7 @@ export function createView() {
         now,
         instances,
         absent,
+        sites: findSites(cluster, query),
         rollouts,
         entries: listEntries(cluster, query ? { instances, absent } : undefined, rollouts, now),
         comparedWith: memberToCompare(),
@@ -151,6 +158,7 @@ function drawWaiting() {
 function drawPage(view) {
     const isNarrow = layoutFor(view.cluster.instances, view.cluster.absent) === 'few';
     const isCovered = Boolean(view.shown) && matchMedia('(max-width: 735px)').matches;
+    const hasServices = view.instances.length + view.absent.length > 0;
     const classes = ['left', isNarrow && 'narrow', view.shown && 'beside-panel'];
     return html`
         <div class=${classes.filter(Boolean).join(' ')} inert=${isCovered}>
@@ -158,8 +166,9 @@ function drawPage(view) {
             <main>
                 ${drawSentence(view)}
                 ${drawCounts(view)}
-                ${view.instances.length + view.absent.length > 0 && html`
-                    ${drawServices(view)}
+                ${hasServices && drawServices(view)}
+                ${drawSites(view)}
+                ${hasServices && html`
                     ${drawNotCalled(view)}
                     ${drawCalledLess(view)}
                     ${drawTryIt(view)}
@@ -184,7 +193,7 @@ function drawHeader({ cluster, query, failedSince, now }) {
     return html`
         <header>
             ${drawShape('logo')}
-            <b>${cluster.name}</b>
+            <b>${cluster.name}${cluster.home && cluster.home !== cluster.name && ` in ${cluster.home}`}</b>
             <span class="soft seen-by"><span>as </span>${ownName}<span> sees it</span></span>
             <label class="search">
                 ${drawShape('search')}

@@ -71,7 +71,8 @@ export async function refresh() {
  * @param {ClusterDescriptor} answer
  */
 function receive(answer) {
-    const report = /** @type {Report} */ ({ ...page.report, ...answer }); // the first answer has all fields
+    const sites = answer.members ? answer.sites : page.report?.sites;
+    const report = /** @type {Report} */ ({ ...page.report, ...answer, sites }); // the first answer has all fields
     const cluster = answer.members || page.cluster?.hasNewcomers ? readCluster(report) : page.cluster;
     if (cluster) {
         setCalls(cluster, answer.calls);

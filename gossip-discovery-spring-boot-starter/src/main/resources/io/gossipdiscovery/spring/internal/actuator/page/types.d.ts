@@ -49,6 +49,9 @@ export interface Cluster {
     instances: Instance[];
     services: string[]; // the names, also of the absent ones
     absent: AbsentService[];
+    home?: string; // the name of this site, if it has links
+    sites: json.SiteDescriptor[]; // the other ones
+    failOvers: Map<string, json.FailOverDescriptor>; // by service
     zones: string[];
     isOnOneMachine: boolean;
     events: ClusterEvent[];
@@ -177,6 +180,7 @@ export interface View extends Omit<Page, 'comparedWith'> {
     now: number; // on the clock of the node
     instances: Instance[]; // those that match the query
     absent: AbsentService[]; // those that match the query
+    sites: json.SiteDescriptor[]; // those that match the query, with the imports that do
     rollouts: Rollout[];
     entries: Entry[];
     comparedWith?: string;

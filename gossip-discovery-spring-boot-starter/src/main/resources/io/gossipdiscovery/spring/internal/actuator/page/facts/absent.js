@@ -1,5 +1,6 @@
 /* Words for the services without a running instance. */
 
+import { failOverState } from './sites.js';
 import { clock, listOf } from './text.js';
 
 /** @import { AbsentService } from '../types.js' */
@@ -9,7 +10,10 @@ import { clock, listOf } from './text.js';
  *
  * @param {AbsentService} service
  */
-export function absentState({ state, since }) {
+export function absentState({ state, since, failOver }) {
+    if (failOver) {
+        return failOverState(failOver);
+    }
     if (state === 'OTHER_REGISTRY') {
         return { shape: 'elsewhere', text: 'In another registry' };
     }

@@ -1,6 +1,7 @@
 /* Describes who is affected by the state of an instance, and where to look. *Stars* mark bold text. */
 
 import { callable, hostOf } from './cluster.js';
+import { failOverState } from './sites.js';
 import { clockWithSeconds, countOf, listOf, numberWord } from './text.js';
 
 /** @import { CallDescriptor, SelfDescriptor } from '../endpoint.js' */
@@ -27,7 +28,10 @@ export function whoIsAffected(it, cluster, calls) {
             ? `Nobody: all ${countOf(left, 'instance')} of ${it.service}${where} can be called.`
             : `${it.service} has ${left ? `${left} of ${nearby.length} instances` : 'no instance'} left${where}.`,
     ];
-    if (left === 0) {
+    const failOver = cluster.failOvers.get(it.service);
+    if (failOver) {
+        texts.splice(0, 1, `${it.service} has too few instances. ${failOverState(failOver).text}.`);
+    } else if (left === 0) {
         const elsewhere = callable(all).length;
         texts.push(elsewhere ? `Calls go to ${elsewhere} in other zones.` : 'Calls to it fail.');
     }

@@ -1,6 +1,6 @@
 /* What this application has seen of its own calls to an instance. */
 
-import { exactDuration, SECOND } from './text.js';
+import { capitalize, exactDuration, SECOND } from './text.js';
 
 /** @import { FiguresDescriptor } from '../endpoint.js' */
 /** @import { Cluster, Instance } from '../types.js' */
@@ -36,5 +36,5 @@ export function callsText({ share, millis, running, ended, failed }) {
  * @param {Instance} it
  */
 export function whyFewerCalls({ calls }) {
-    return calls?.why ? `${calls.why[0].toUpperCase()}${calls.why.slice(1)}.` : '';
+    return calls?.why ? `${capitalize(calls.why)}.` : '';
 }

@@ -48,10 +48,23 @@ export function readCluster(report) {
         instances,
         services: Object.keys(report.services),
         absent: report.absent.map(it => ({ ...it, since: toTime(it.since), failingSince: toTime(it.failingSince) })),
+        home: report.sites?.home,
+        sites: report.sites?.others ?? [],
+        failOvers: readFailOvers(report),
         zones: [...new Set(instances.map(it => it.zone))].sort(),
         isOnOneMachine: members.every(member => /^(127\.|\[::1\])/.test(member.address)),
         events: report.events.map(event => ({ ...event, at: Date.parse(event.at) })),
     };
+}
+
+/**
+ * Returns the fail-overs by the names in `report.services`. Another site may write a name in another case.
+ *
+ * @param {Report} report
+ */
+function readFailOvers({ sites, services }) {
+    const names = new Map(Object.keys(services).map(name => [name.toLowerCase(), name]));
+    return new Map(Object.entries(sites?.failOvers ?? {}).map(([name, it]) => [names.get(name.toLowerCase()) ?? name, it]));
 }
 
 /**

@@ -96,5 +96,10 @@ export function numberWord(number) {
     return words[number] ?? number.toLocaleString('en');
 }
 
+/** @param {string} text */
+export function capitalize(text) {
+    return text.charAt(0).toUpperCase() + text.slice(1);
+}
+
 /** Compares names so that stock-9 comes before stock-10. */
 export const compareNames = new Intl.Collator('en', { numeric: true }).compare;

@@ -17,7 +17,8 @@ export function drawCounts({ cluster, report, instances, absent, query, layout }
     const isFirstDay = cluster.isOnOneMachine && layout === 'few';
     const note = isFirstDay ? 'on this machine' : agreementText(cluster, report);
     const older = instances.filter(it => shapeOf(it) === 'up-older').length;
-    const empty = absent.filter(it => it.state !== 'OTHER_REGISTRY').length;
+    const empty = absent.filter(it => it.state !== 'OTHER_REGISTRY' && !it.failOver).length;
+    const leaving = query ? 0 : cluster.failOvers.size;
     return html`
         <p class="counts">
             ${counts.map(([state, { length }]) => html`
@@ -27,6 +28,7 @@ export function drawCounts({ cluster, report, instances, absent, query, layout }
                 </button>
                 ${state === 'UP' && older > 0 && drawLegend('up-older', older, 'of them with the previous version')}`)}
             ${empty > 0 && drawLegend('absent', empty, `${empty === 1 ? 'service' : 'services'} without instances`)}
+            ${leaving > 0 && drawLegend('elsewhere', leaving, `${leaving === 1 ? 'service uses' : 'services use'} another site`)}
             ${!query && html`<span class="soft">${note}</span>`}
         </p>`;
 }

@@ -53,7 +53,8 @@ export function drawCauses(id, title, lines) {
  */
 function listAbsent({ absent }) {
     const all = absent
-        .filter(it => it.state !== 'OTHER_REGISTRY' && !it.instances.some(dead => it.ended[0]?.node === dead.node))
+        .filter(it => it.state !== 'OTHER_REGISTRY' && !it.failOver)
+        .filter(it => !it.instances.some(dead => it.ended[0]?.node === dead.node))
         .sort((a, b) => Number(a.state === 'UNKNOWN') - Number(b.state === 'UNKNOWN'));
     const lines = all
         .slice(0, MAX_LINES)

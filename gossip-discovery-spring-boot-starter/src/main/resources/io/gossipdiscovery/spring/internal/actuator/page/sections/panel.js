@@ -78,9 +78,10 @@ function explain(view) {
  */
 function explainFormerMember(name, cluster) {
     const event = cluster.events.findLast(other => other.member === name);
+    const site = cluster.sites.find(it => name.endsWith(`--${it.name}`) || name.includes(`--${it.name}/`));
     return {
         title: event ? `${name} ${eventText(event, cluster)}.` : `${name} is not known.`,
-        subtitle: 'It is no longer a member.',
+        subtitle: site ? `It runs in the site ${site.name}.` : 'It is no longer a member.',
         affected: '',
         hints: [],
         phases: [],

@@ -6,6 +6,7 @@ import { RECENT_DEATH, STATES, stateText } from '../facts/states.js';
 import { clock, clockWithSeconds, countOf, duration, listOf, SECOND } from '../facts/text.js';
 import { html } from '../lib/draw.js';
 import { avoidedSentence } from './called-less.js';
+import { failOverSentence, foundSitesSentence, silentSentence, siteProblemSentence } from './sites.js';
 
 /** @import { Cluster, Instance, Row, Sentence, View } from '../types.js' */
 
@@ -39,6 +40,7 @@ function findSentence(view) {
         findTrouble(view) ??
         disagreement(view) ??
         rolloutProgress(view) ??
+        siteProblemSentence(view) ??
         allWell(view)
     );
 }
@@ -89,9 +91,12 @@ function findTrouble(view) {
     );
     const avoided = instances.filter(it => it.state === 'AVOIDED' && it.calls?.lasting);
     const isLatest = avoided.some(it => [...dead, ...notReplying].every(lost => (lost.since ?? 0) < (it.since ?? 0)));
+    const withoutFailOver = instances.filter(it => !cluster.failOvers.has(it.service));
     return (
-        alarm(lostServices(view) ?? unknownServices(view) ?? lostHalf(instances, now)) ??
+        alarm(lostServices(view) ?? unknownServices(view) ?? lostHalf(withoutFailOver, now)) ??
+        failOverSentence(view) ??
         startingServices(view) ??
+        silentSentence(view) ??
         avoidedSentence(cluster, isLatest ? avoided : []) ??
         lostInstances(cluster, dead, ['died at', 'were lost, the last at'], Math.max) ??
         lostInstances(cluster, notReplying, ['has not replied since', 'have not replied since'], Math.min)
@@ -114,6 +119,7 @@ function withoutCalls({ cluster, instances, absent }) {
     const states = new Map(cluster.absent.map(it => [it.name, it.state]));
     const shown = new Set([...instances.map(it => it.service), ...absent.map(it => it.name)]);
     return cluster.services
+        .filter(name => !cluster.failOvers.has(name))
         .filter(name => shown.has(name) && (states.has(name) ? states.get(name) === 'NO_INSTANCE' : all.has(name)))
         .map(name => /** @type {Row} */ ([name, all.get(name) ?? []]))
         .filter(([, list]) => callable(list).every(it => it.state === 'DEAD' || STATES[it.state].isNotReplying));
@@ -328,12 +334,13 @@ function allWell({ cluster }) {
 /** @param {View} view */
 function searchResult(view) {
     const { cluster, instances, absent, query, now } = view;
-    const outage = alarm(lostServices(view) ?? unknownServices(view));
+    const outage = alarm(lostServices(view) ?? unknownServices(view)) ?? failOverSentence(view);
     if (outage) {
         return outage;
     }
     if (!instances.length) {
-        return absent.length ? { fact: `${absent[0].name} is in another registry.` } : nothingFound(cluster, query);
+        const elsewhere = absent.length ? { fact: `${absent[0].name} is in another registry.` } : foundSitesSentence(view);
+        return elsewhere ?? nothingFound(cluster, query);
     }
     const [first] = instances;
     if (instances.length === 1) {

@@ -2,6 +2,7 @@
 
 import { absentState } from '../facts/absent.js';
 import { callsText } from '../facts/calls.js';
+import { failOverState } from '../facts/sites.js';
 import { holderText, shapeOf, stateText } from '../facts/states.js';
 import { duration } from '../facts/text.js';
 import { drawShape, html } from '../lib/draw.js';
@@ -33,12 +34,13 @@ function drawColumn(view, service, all) {
     const isOneVersion = all.every(it => it.version === all[0].version);
     const note = view.query ? isOneVersion && all[0]?.version : isOwn && 'this application';
     const absent = view.absent.find(it => it.name === service && !all.length);
+    const failOver = view.cluster.failOvers.get(service);
     return html`
         <div key=${service}>
             <h3 class="service">${service || 'no service'} <small>${note}</small></h3>
             <ul class="large-tiles">
                 ${inPlaces(service, all, view.isPointerOverTiles).map(it => it && drawLargeTile(view, it))}
-                ${absent && drawAbsent(absent)}
+                ${absent ? drawAbsent(absent) : failOver && drawSign(failOverState(failOver))}
                 ${isOwn && all.length === 1 && canTry(view) && html`
                     <li><span class="expected"></span><span class="soft">Your second instance appears here</span></li>`}
             </ul>
@@ -47,9 +49,16 @@ function drawColumn(view, service, all) {
 
 /** @param {AbsentService} service */
 function drawAbsent(service) {
-    const { shape, text } = absentState(service);
     const [last] = service.ended;
     const detail = last ? `the last was ${last.name}` : service.similar.length > 0 && `similar: ${service.similar.join(', ')}`;
+    return drawSign(absentState(service), detail);
+}
+
+/**
+ * @param {{ shape: string, text: string }} state
+ * @param {string | false} [detail]
+ */
+function drawSign({ shape, text }, detail) {
     return html`<li><span class="sign">${drawShape(shape)}</span><span><b>${text}</b><br /><small>${detail}</small></span></li>`;
 }
 

@@ -1,11 +1,13 @@
 /* More than 12 instances: a row for each service, a column for each zone, a tile for each instance. */
 
 import { absentState } from '../facts/absent.js';
+import { failOverState } from '../facts/sites.js';
 import { shapeOf, STATES } from '../facts/states.js';
 import { countOf } from '../facts/text.js';
 import { drawShape, html, memoize } from '../lib/draw.js';
 import { inPlaces, tileName } from './tiles.js';
 
+/** @import { FailOverDescriptor } from '../endpoint.js' */
 /** @import { AbsentService, Cluster, Instance, Layout, Row } from '../types.js' */
 
 /** With more services than this, those without trouble or rollout are behind a button. */
@@ -28,7 +30,7 @@ export const drawServiceTable = memoize((rows, cluster, layout, shown, keepGaps,
     /** @type {(instances: Instance[], zone: string) => Instance[]} */
     const inZone = (instances, zone) => (zones.length > 1 ? instances.filter(it => it.zone === zone) : instances);
     const isDense = layout === 'many' || rows.length > MAX_HIGH_ROWS;
-    const visible = rows.length > MAX_ROWS && !showsAll ? mostInteresting(rows) : rows;
+    const visible = rows.length > MAX_ROWS && !showsAll ? mostInteresting(rows, cluster) : rows;
     return html`
         <section aria-labelledby="services">
             <table role="table" class=${`services ${layout} ${isDense ? 'dense' : ''}`} aria-labelledby="services"
@@ -50,6 +52,7 @@ export const drawServiceTable = memoize((rows, cluster, layout, shown, keepGaps,
                             ${all.length
                                 ? zones.map(zone => drawCell(service, zone, inZone(all, zone), shown, keepGaps))
                                 : drawAbsent(cluster.absent.find(it => it.name === service))}
+                            ${all.length > 0 && drawFailOver(cluster.failOvers.get(service))}
                         </tr>`)}
                 </tbody>
             </table>
@@ -64,10 +67,12 @@ export const drawServiceTable = memoize((rows, cluster, layout, shown, keepGaps,
  * Returns the rows with trouble or a rollout, and others up to the limit.
  *
  * @param {Row[]} rows
+ * @param {Cluster} cluster
  */
-function mostInteresting(rows) {
+function mostInteresting(rows, { failOvers }) {
     /** @param {Row} row */
-    const isInteresting = ([, all]) => !all.length || all.some(it => it.state !== 'UP' || !it.isLatest);
+    const isInteresting = ([service, all]) =>
+        !all.length || failOvers.has(service) || all.some(it => it.state !== 'UP' || !it.isLatest);
     const interesting = rows.filter(isInteresting);
     const others = rows.filter(row => !isInteresting(row));
     return [...interesting, ...others.slice(0, Math.max(0, MAX_ROWS - interesting.length))];
@@ -115,8 +120,17 @@ function drawCell(service, zone, instances, shown, keepGaps) {
 
 /** @param {AbsentService | undefined} service */
 function drawAbsent(service) {
-    const state = service && absentState(service);
-    return state && html`<td role="cell" class="absent">${drawShape(state.shape)}${state.text}</td>`;
+    return service && drawWords(absentState(service));
+}
+
+/** @param {FailOverDescriptor | undefined} failOver */
+function drawFailOver(failOver) {
+    return failOver && drawWords(failOverState(failOver));
+}
+
+/** @param {{ shape: string, text: string }} state */
+function drawWords(state) {
+    return html`<td role="cell" class="absent">${drawShape(state.shape)}${state.text}</td>`;
 }
 
 /**

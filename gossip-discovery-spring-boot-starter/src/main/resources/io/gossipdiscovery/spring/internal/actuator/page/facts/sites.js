@@ -1,0 +1,110 @@
+/* Words for other sites, their imports, and the calls that go there. */
+
+import { capitalize, countOf, duration, exactDuration, listOf, SECOND } from './text.js';
+
+/** @import { FailOverDescriptor, ImportDescriptor, SiteDescriptor } from '../endpoint.js' */
+/** @import { Cluster } from '../types.js' */
+
+/** @type {Record<SiteDescriptor['state'], { label: string, shape: string, works?: boolean }>} */
+export const SITE_STATES = {
+    LINKED: { label: 'linked', shape: 'up', works: true },
+    EXPORT_ONLY: { label: 'export only', shape: 'elsewhere', works: true },
+    CONNECTING: { label: 'connecting', shape: 'starting' },
+    SILENT: { label: 'silent', shape: 'suspect' },
+    LOST: { label: 'lost', shape: 'dead' },
+};
+
+/**
+ * Why imports get no calls, by the reason of routing.
+ *
+ * @type {Record<string, string>}
+ */
+const REASONS = {
+    STANDBY: 'on standby',
+    SITE_SILENT: 'not called while the site is silent',
+    EJECTED: 'ejected by this application',
+    CALL_FAILED: 'not called after a failed call',
+    FILTERED: 'excluded by an InstanceFilter',
+    DRAINING: 'draining',
+    NOT_UP: 'not up',
+    NO_PORT: 'without a port',
+};
+
+/**
+ * Returns the shape and the words for a service whose calls leave this site.
+ *
+ * @param {FailOverDescriptor} failOver
+ */
+export function failOverState({ text, lastResort }) {
+    return { shape: lastResort ? 'absent' : 'elsewhere', text: capitalize(text) + (lastResort ? ' as a last resort' : '') };
+}
+
+/**
+ * Returns a text such as "Linked for 5 min, round trip 80 ms."
+ *
+ * @param {SiteDescriptor} site
+ * @param {number} now
+ */
+export function siteStateText({ state, since, roundTripMillis: millis }, now) {
+    const time = since ? ` for ${duration(now - Date.parse(since))}` : '';
+    const trip = millis ? `, round trip ${millis < SECOND ? `${millis} ms` : exactDuration(millis)}` : '';
+    return `${capitalize(SITE_STATES[state].label)}${time}${trip}.`;
+}
+
+/**
+ * Returns a text such as "Link nodes: edge-1 and edge-2 (does not reply)."
+ *
+ * @param {SiteDescriptor} site
+ */
+export function linksText(site) {
+    const names = site.links.map(({ name, state }) =>
+        state === site.state ? name : `${name} (${state ? SITE_STATES[state].label : 'does not reply'})`,
+    );
+    return `Link ${names.length === 1 ? 'node' : 'nodes'}: ${listOf(names)}.`;
+}
+
+/**
+ * Returns what is wrong with a site. The problems keep their case, because they begin with a name.
+ *
+ * @param {SiteDescriptor} site
+ */
+export function warningsOf({ problems, workingLinks }) {
+    return [...problems.map(it => `${it}.`), ...(workingLinks === 1 ? ['Only one link node works. Run two.'] : [])];
+}
+
+/**
+ * Returns a text such as "6 instances for fail-over: 4 in use, 2 on standby."
+ *
+ * @param {ImportDescriptor} imports
+ * @param {SiteDescriptor} site
+ */
+export function importText({ failOver, ingress, instances, leftOut }, site) {
+    const called = Object.values(leftOut).reduce((rest, count) => rest - count, instances);
+    const how = site.state === 'LINKED' ? '' : ' as a last resort';
+    /** @param {number} count */
+    const number = count => (count === instances && count > 1 ? 'all' : count.toLocaleString('en'));
+    const parts = [
+        ...(called && (failOver || how || called < instances) ? [`${number(called)} in use${how}`] : []),
+        ...Object.entries(leftOut).map(([reason, count]) => `${number(count)} ${REASONS[reason] ?? 'not called'}`),
+    ];
+    const what = `${countOf(instances, 'instance')}${ingress ? ' behind an ingress' : ''}${failOver ? ' for fail-over' : ''}`;
+    return parts.length ? `${what}: ${parts.join(', ')}.` : `${what}.`;
+}
+
+/**
+ * Returns the sites with only those imports whose names have all words of the query.
+ *
+ * @param {Cluster} cluster
+ * @param {string} query
+ * @returns {SiteDescriptor[]}
+ */
+export function searchSites({ sites, services }, query) {
+    const words = query.toLowerCase().split(/\s+/).filter(Boolean);
+    const exact = new Set(services.map(name => name.toLowerCase()));
+    /** @param {ImportDescriptor} it */
+    const matches = ({ name }) =>
+        words.every(word => (exact.has(word) ? name.toLowerCase().startsWith(`${word}--`) : name.toLowerCase().includes(word)));
+    return sites
+        .map(site => ({ ...site, imports: site.imports.filter(matches) }))
+        .filter(site => site.imports.length || words.every(word => word === site.name));
+}

@@ -1,0 +1,148 @@
+/* The section "Sites", and the sentences about other sites. Imports have no tiles, because they do not run here. */
+
+import { failOverState, importText, linksText, SITE_STATES, siteStateText, warningsOf } from '../facts/sites.js';
+import { clock, countOf, listOf } from '../facts/text.js';
+import { drawShape, html } from '../lib/draw.js';
+
+/** @import { ImportDescriptor, SiteDescriptor } from '../endpoint.js' */
+/** @import { Sentence, View } from '../types.js' */
+
+/** Lines for imported services in the whole section. Each site gets at least one, and the search finds the others. */
+const MAX_IMPORT_LINES = 12;
+
+/** @param {View} view */
+export function drawSites({ cluster, sites, now }) {
+    const lines = Math.ceil(MAX_IMPORT_LINES / sites.length);
+    return sites.length > 0 && html`
+        <section aria-labelledby="sites">
+            <h2 id="sites">Sites <small>this is ${cluster.home}</small></h2>
+            <ul class="rows sites">${sites.map(site => drawSite(site, lines, now))}</ul>
+        </section>`;
+}
+
+/**
+ * @param {SiteDescriptor} site
+ * @param {number} lines
+ * @param {number} now
+ */
+function drawSite(site, lines, now) {
+    const { name, state, imports } = site;
+    const instances = imports.reduce((sum, it) => sum + it.instances, 0);
+    const shown = [...imports].sort((a, b) => urgency(a) - urgency(b)).slice(0, lines);
+    return html`
+        <li key=${name}>
+            <span class="what">
+                ${drawShape(SITE_STATES[state].shape)}<button class="plain" data-query=${name}>${name}</button>
+            </span>
+            <div class="why">
+                <p>${siteStateText(site, now)} <span class="soft">${linksText(site)}</span></p>
+                ${warningsOf(site).map(text => html`<p class="warning">${drawShape('suspect')}<span>${text}</span></p>`)}
+                ${shown.map(it => html`
+                    <p key=${it.name} class="import"><b>${it.name}</b> <span class="soft">${importText(it, site)}</span></p>`)}
+                ${shown.length < imports.length && html`
+                    <p class="import soft">${countOf(imports.length - shown.length, 'more service')}. The search finds them.</p>`}
+            </div>
+            <span class="who">${countOf(imports.length, 'service')}, ${countOf(instances, 'instance')}</span>
+        </li>`;
+}
+
+/**
+ * Imports with trouble come first, then those that stand in for instances of this site.
+ *
+ * @param {ImportDescriptor} imports
+ */
+function urgency({ failOver, instances, leftOut }) {
+    if (Object.keys(leftOut).some(reason => reason !== 'STANDBY')) {
+        return 0;
+    }
+    return failOver && leftOut.STANDBY !== instances ? 1 : 2;
+}
+
+/**
+ * Returns the sentence for the shown services whose calls leave this site.
+ *
+ * @param {View} view
+ * @returns {Sentence | undefined}
+ */
+export function failOverSentence({ cluster, instances, absent }) {
+    const shown = new Set([...instances.map(it => it.service), ...absent.map(it => it.name)]);
+    const all = [...cluster.failOvers].filter(([service]) => shown.has(service));
+    if (!all.length) {
+        return undefined;
+    }
+    const [[service, failOver]] = all;
+    const sites = listOf([...new Set(all.flatMap(([, it]) => Object.keys(it.shares)))]);
+    const isAlarm = all.some(([, it]) => it.lastResort);
+    const silent = silentText(cluster.sites);
+    if (all.length > 1) {
+        return {
+            fact: `${all.length} services have too few instances here.`,
+            effect: `Calls go to ${sites}${isAlarm ? ', some as a last resort' : ''}. ${silent}`,
+            isAlarm,
+        };
+    }
+    const link = html`<button class="link" data-query=${service}>${service}</button>`;
+    return {
+        fact: html`${link} ${failOver.here ? 'spills' : 'fails'} over to ${sites}.`,
+        effect: `${failOverState(failOver).text}. ${silent}`,
+        isAlarm,
+    };
+}
+
+/** @param {SiteDescriptor[]} sites */
+function silentText(sites) {
+    const silent = sites.filter(site => !SITE_STATES[site.state].works);
+    if (silent.length !== 1) {
+        return silent.length ? `${silent.length} sites are not linked.` : '';
+    }
+    const [{ name, state, since }] = silent;
+    const { label } = SITE_STATES[state];
+    return since ? `Site ${name} has been ${label} since ${clock(Date.parse(since))}.` : `Site ${name} is ${label}.`;
+}
+
+/**
+ * @param {View} view
+ * @returns {Sentence | undefined}
+ */
+export function silentSentence({ sites }) {
+    const silent = sites.filter(site => !SITE_STATES[site.state].works);
+    if (!silent.length) {
+        return undefined;
+    }
+    const there = silent.length === 1 ? 'there' : 'to them';
+    return {
+        fact: silentText(silent),
+        effect: silent.some(site => site.imports.length)
+            ? `Calls go ${there} only as a last resort.`
+            : `No call can go ${there}.`,
+    };
+}
+
+/**
+ * Returns the sentence for a link that works, but not for all services or link nodes.
+ *
+ * @param {View} view
+ * @returns {Sentence | undefined}
+ */
+export function siteProblemSentence({ sites }) {
+    const names = sites.filter(site => site.problems.length).map(site => site.name);
+    const fact = names.length === 1 ? `The link to ${names[0]} has a problem.` : `${names.length} links have problems.`;
+    return names.length ? { fact, effect: html`See <a href="#sites">the sites</a>.` } : undefined;
+}
+
+/**
+ * Returns the sentence for a search that has found only sites or imports.
+ *
+ * @param {View} view
+ * @returns {Sentence | undefined}
+ */
+export function foundSitesSentence(view) {
+    const { sites, query } = view;
+    if (!sites.length) {
+        return undefined;
+    }
+    const [{ name, state }] = sites;
+    const found = countOf(sites.flatMap(site => site.imports).length, 'imported service');
+    const fact = query.trim() === name ? `Site ${name} is ${SITE_STATES[state].label}.` : `Found ${found}.`;
+    return silentSentence(view) ?? { fact, effect: '' };
+}

@@ -1,0 +1,237 @@
+package io.gossipdiscovery.spring.internal.actuator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.jayway.jsonpath.JsonPath;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.catalog.Site;
+import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.SiteLink;
+import io.gossipdiscovery.model.SiteLink.State;
+import io.gossipdiscovery.spring.Applications;
+import io.gossipdiscovery.spring.Settings;
+import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
+import io.gossipdiscovery.spring.discovery.InstanceFilter;
+import io.gossipdiscovery.spring.discovery.SiteChangedEvent;
+import io.gossipdiscovery.spring.internal.monitoring.AdminDiscoveryClient;
+import io.gossipdiscovery.spring.internal.node.ConfigMapping;
+import io.gossipdiscovery.spring.node.GossipNode;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.http.MediaType;
+import org.springframework.web.client.RestClient;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** What an application that is no link node shows about another site. */
+@ExtendWith(OutputCaptureExtension.class)
+class SitesTest {
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+
+    private final Applications applications = new Applications();
+    private final ConfigurableApplicationContext shop =
+            applications.start(
+                    "shop",
+                    "management.endpoints.web.exposure.include=gossip,health,prometheus",
+                    "management.endpoint.health.show-details=always");
+    private final GossipNode node = shop.getBean(GossipNode.class);
+    private final GossipDiscovery link = startNode();
+    private final List<String> events = new CopyOnWriteArrayList<>();
+
+    @AfterEach
+    void close() {
+        link.close();
+        applications.close();
+    }
+
+    /** One test, because the start of an application takes long. */
+    @Test
+    void aSiteAppearsTakesCallsAndFallsSilent(CapturedOutput log) {
+        shop.addApplicationListener(
+                ApplicationListener.forPayload(
+                        (Object event) -> {
+                            if (event instanceof SiteChangedEvent it) {
+                                events.add(
+                                        it.name()
+                                                + " "
+                                                + (it.after() == null
+                                                        ? "gone"
+                                                        : it.after().state()));
+                            }
+                        }));
+        assertThatThrownBy(() -> Applications.call(shop, "ledger--us"));
+        assertThat(get("gossip") + get("health")).doesNotContain("\"site");
+        assertThat(MetersTest.get(shop, "prometheus")).doesNotContain("gossip_site", "failover");
+
+        importsAreNoInstancesOfThisSite();
+        twoOfSixSpillOver();
+        await().atMost(LIMIT)
+                .until(log::getOut, it -> it.contains("Calls to orders leave this site: 2 of 6"));
+        noneFailOver();
+        theSiteFallsSilent();
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(events).endsWith("us LINKED", "us SILENT"));
+        theMetersGoWithTheSite();
+    }
+
+    private void importsAreNoInstancesOfThisSite() {
+        announce(State.CONNECTING, "");
+        for (int i = 1; i <= 6; i++) {
+            link.held()
+                    .hold(
+                            instance("orders--us", i, Site.FAIL_OVER, Site.UNLISTED),
+                            Holding.ELSEWHERE);
+        }
+        Map<String, String> ingress = Map.of(Site.INSTANCES, "9", "management.port", "81");
+        link.held()
+                .hold(
+                        Instance.of("ledger--us", "ingress", "10.9.0.1", 80).withMetadata(ingress),
+                        Holding.ELSEWHERE);
+        link.register(instance("orders", 1, "team", "a"));
+        announce(State.LINKED, "");
+
+        awaitField("gossip", "$.sites.others[0].imports[1].leftOut", Map.of("STANDBY", 6));
+        awaitField("gossip", "$.sites.others[0].imports[*].instances", List.of(9, 6));
+        awaitField("gossip", "$.sites.others[0].roundTripMillis", 80);
+        assertThat(JsonPath.<Map<String, Object>>read(get("gossip"), "$.services"))
+                .containsOnlyKeys("orders", "shop");
+        awaitField("gossip/orders", "$.remote[0].reason", "STANDBY");
+        awaitField("gossip/orders--us", "$.instances.length()", 6);
+        awaitField("gossip/ledger--us", "$.state", "CALLABLE");
+        assertThat(get("gossip/targets")).contains("shop").doesNotContain("ledger");
+        awaitMeter("gossip_instances", "up", 2);
+        awaitMeter("gossip_site_imports", "us", 15);
+        awaitMeter("gossip_site_links", "us", 1);
+    }
+
+    private void twoOfSixSpillOver() {
+        link.register(instance("orders", 2, Site.MIN_INSTANCES, "6"));
+
+        awaitField(
+                "gossip", "$.sites.failOvers.orders.text", "2 of 6 here, 67 % of calls go to us");
+        awaitField("gossip/orders", "$.state", "CALLABLE");
+        Applications.call(shop, "orders");
+        awaitMeter("gossip_failover_share", "orders", 4 / 6.0);
+        awaitMeter("gossip_callable_instances", "orders", 2);
+    }
+
+    private void noneFailOver() {
+        link.registered().forEach(link::deregister);
+
+        awaitField("gossip", "$.absent[*].state", List.of("FAILED_OVER"));
+        awaitMeter("gossip_failover_share", "orders", 1);
+        awaitMeter("gossip_callable_instances", "orders", 0);
+        try (AdminDiscoveryClient admin =
+                new AdminDiscoveryClient(
+                        shop.getBean(GossipDiscoveryClient.class),
+                        node,
+                        shop.getBeanProvider(InstanceFilter.class),
+                        shop)) {
+            assertThat(admin.getServices()).contains("orders", "ledger--us");
+            assertThat(admin.getInstances("ledger--us")).isEmpty();
+            assertThat(admin.getInstances("orders")).isEmpty();
+        }
+    }
+
+    private void theSiteFallsSilent() {
+        String version = JsonPath.read(get("gossip"), "$.version");
+
+        announce(State.SILENT, "us uses another key");
+
+        awaitField("gossip?version=" + version, "$.sites.others[0].state", "SILENT");
+        awaitField("gossip/orders", "$.state", "NO_REPLY");
+        awaitField("health", "$.components.gossip.details.sites.us", "silent");
+        awaitField(
+                "health",
+                "$.components.gossip.details.siteProblems.us",
+                List.of("us uses another key"));
+        awaitField("health", "$.components.gossip.status", "UP");
+        awaitMeter("gossip_site_state", "silent", 1);
+        awaitMeter("gossip_site_state", "linked", 0);
+    }
+
+    /** The record of a link outlives its node by two minutes. A new node knows it no longer. */
+    private void theMetersGoWithTheSite() {
+        link.close();
+        shop.stop();
+        shop.start();
+
+        await().atMost(LIMIT)
+                .ignoreExceptions()
+                .untilAsserted(
+                        () ->
+                                assertThat(MetersTest.get(shop, "prometheus"))
+                                        .contains("gossip_members")
+                                        .doesNotContain("gossip_site", "gossip_failover"));
+        assertThat(events).endsWith("us gone");
+    }
+
+    private GossipDiscovery startNode() {
+        return GossipDiscovery.start(
+                ConfigMapping.toConfig(
+                        Settings.of(
+                                "bind.port=0",
+                                "seeds=" + node.discovery().self().address(),
+                                "cluster=" + node.config().cluster())));
+    }
+
+    /** The application itself answers the calls to all instances. */
+    private Instance instance(String service, int number, String key, String value) {
+        return Instance.of(service, "orders-" + number, "127.0.0.1", Applications.port(shop))
+                .withMetadata(Map.of(key, value));
+    }
+
+    private void announce(State state, String problem) {
+        link.held()
+                .announce(
+                        new SiteLink(
+                                "eu",
+                                "us",
+                                0,
+                                state,
+                                Instant.now(),
+                                Duration.ofMillis(80),
+                                problem));
+    }
+
+    private void awaitField(String path, String field, Object expected) {
+        await().atMost(LIMIT)
+                .pollDelay(Duration.ZERO)
+                .ignoreExceptions() // until the field exists
+                .untilAsserted(
+                        () ->
+                                assertThat(JsonPath.<Object>read(get(path), field))
+                                        .isEqualTo(expected));
+    }
+
+    private void awaitMeter(String metric, String label, double expected) {
+        await().atMost(LIMIT)
+                .pollDelay(Duration.ZERO)
+                .ignoreExceptions() // until the meter exists
+                .untilAsserted(
+                        () -> assertThat(MetersTest.read(shop, metric, label)).isEqualTo(expected));
+    }
+
+    private String get(String path) {
+        return RestClient.create()
+                .get()
+                .uri("http://127.0.0.1:" + Applications.port(shop) + "/actuator/" + path)
+                .accept(MediaType.APPLICATION_JSON)
+                .retrieve()
+                .body(String.class);
+    }
+}

@@ -1,0 +1,72 @@
+package io.gossipdiscovery.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossipdiscovery.catalog.Site;
+import io.gossipdiscovery.model.SiteLink.State;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+import java.util.Map;
+
+/** The page of an application that is no link node shows the other sites. */
+@RequiresChromium
+class SitesOnThePageTest {
+    private static final String MARKUP = "<img src=x onerror=alert(1)> *us* uses another key";
+
+    private final Cluster cluster = new Cluster();
+    private final Browser browser = new Browser();
+
+    @AfterEach
+    void close() {
+        browser.close();
+        cluster.close();
+    }
+
+    @Test
+    void thePageFollowsSpillOverFailOverAndASilentSite() {
+        cluster.start("edge", "1.0.0", 1, 1);
+        cluster.start("orders", "2.4.0", 1, 3);
+        cluster.need("orders-1", 3);
+        browser.open(cluster.url("/actuator/gossip"));
+        browser.await("main:not(:has(#sites))", "3 services are up. 5 instances can be called.");
+
+        cluster.link("edge-1", "us", State.LINKED, "");
+        cluster.imports("edge-1", "orders--us", 6, Map.of(Site.FAIL_OVER, Site.UNLISTED));
+        cluster.imports("edge-1", "ledger--us", 2042, Map.of());
+        browser.await(".sites", "2 services, 2,048 instances");
+        browser.await(".sites", "round trip 82 ms. Link node: edge-1.Only one link node works.");
+        browser.await(".sites", "orders--us 6 instances for fail-over: all on standby.");
+        browser.await("main:not(:has(#not-called))", "3 services are up. 5 instances can be");
+        browser.await("header", "production in eu");
+
+        cluster.link("edge-1", "us", State.LINKED, "us does not export stock");
+        browser.await("h1", "The link to us has a problem.");
+
+        cluster.link("edge-1", "us", State.SILENT, MARKUP);
+        browser.await("h1", "Site us has been silent since");
+        browser.await(".sites .warning", MARKUP);
+        browser.await(".sites", "all not called while the site is silent");
+
+        cluster.link("edge-1", "us", State.LINKED, "");
+        cluster.kill("orders-2");
+        cluster.kill("orders-3");
+        browser.await("h1:not(.alarm)", "orders spills over to us.");
+        browser.await(".large-tiles", "1 of 3 here, 67 % of calls go to us");
+        browser.await(".sites", "2 in use, 4 on standby");
+        assertThat(browser.accessibilityProblems()).isEmpty();
+
+        cluster.leave("orders-1");
+        browser.await("h1:not(.alarm)", "orders fails over to us.");
+        browser.await(".large-tiles", "None here, all calls go to us");
+
+        browser.search("ledger");
+        browser.await("h1", "Found 1 imported service.");
+        browser.search("orders");
+        cluster.kill("edge-1");
+        browser.await("h1.alarm", "all calls go to us as a last resort");
+        browser.await(".sites", "no link node of eu replies");
+        assertThat(browser.consoleMessages()).isEmpty();
+    }
+}
