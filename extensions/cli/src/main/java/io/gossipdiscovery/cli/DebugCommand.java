@@ -1,5 +1,6 @@
 package io.gossipdiscovery.cli;
 
+import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.cli.internal.Cluster;
 import io.gossipdiscovery.cli.internal.Past;
 import io.gossipdiscovery.cli.internal.View;
@@ -71,7 +72,11 @@ final class DebugCommand extends ClusterCommand {
         Map<String, Answer> parts = new LinkedHashMap<>();
         parts.put("command line", Answer.of(about(cluster.config())));
         parts.put("members known to " + view.node(), MembersCommand.list(view, past));
-        parts.put("services", ServicesCommand.list(view.catalog(), past, past.services(view)));
+        parts.put("services", ServicesCommand.listAll(view.catalog(), past, past.services(view)));
+        Catalog catalog = view.catalog();
+        if (!catalog.sites().isEmpty()) {
+            parts.put("sites", SitesCommand.list(catalog, catalog.sites()));
+        }
         cluster.ask(view.live(), (reader, node) -> new View(node, reader.members(node)))
                 .forEach((node, it) -> parts.put("diff " + node, DiffCommand.compare(view, it)));
         parts.put("settings", SettingsCommand.compare(cluster, view));

@@ -49,6 +49,9 @@ final class ExplainCommand extends ClusterCommand {
             String service = services.tailSet(subject).first();
             return new ServiceExplanation(cluster, view, past, service).answer();
         }
+        if (!view.catalog().all(subject).isEmpty()) { // a name with the own site
+            return new ServiceExplanation(cluster, view, past, subject).answer();
+        }
         Optional<Member> member = view.find(subject);
         Optional<CatalogEntry> held = view.findHeld(subject);
         if (held.isPresent() && member.filter(it -> it.status().isLive()).isEmpty()) {
@@ -64,6 +67,11 @@ final class ExplainCommand extends ClusterCommand {
         }
         if (member.isPresent()) {
             return explain(cluster, view, member.get());
+        }
+        // Another site may use the same ids and addresses, so its instances come last.
+        Optional<CatalogEntry> imported = view.findImport(subject);
+        if (imported.isPresent()) {
+            return explain(view.catalog(), imported.get());
         }
         String sentence = "No service, instance or node is called " + subject + ".";
         boolean isLikeService = !SimilarNames.of(subject, services).isEmpty();
@@ -81,7 +89,10 @@ final class ExplainCommand extends ClusterCommand {
                 held.node().address().toString(),
                 called);
         List<String> text = new ArrayList<>(table.text());
-        text.add("It is no node. The log of its holder says more.");
+        text.add(
+                held.site()
+                        .map(site -> "It runs in the site " + site + ". See: sites")
+                        .orElse("It is no node. The log of its holder says more."));
         return new Answer(called.startsWith("yes"), table.data(), text);
     }
 

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.cli;
 
+import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.cli.internal.Cluster;
 import io.gossipdiscovery.cli.internal.Past;
 import io.gossipdiscovery.cli.internal.Table;
@@ -25,6 +26,7 @@ final class MembersCommand extends ClusterCommand {
 
     static Answer list(View view, Past past) {
         Table table = new Table("node", "status", "instances", "zone", "started");
+        List<Site> sites = view.catalog().sites();
         view.members().stream()
                 .sorted(Comparator.comparing(Member::id))
                 .forEach(
@@ -32,7 +34,7 @@ final class MembersCommand extends ClusterCommand {
                                 table.add(
                                         member.id().address().toString(),
                                         View.text(member.status()),
-                                        names(member, past),
+                                        names(member, past, sites),
                                         zone(member),
                                         member.id()
                                                 .started()
@@ -42,13 +44,29 @@ final class MembersCommand extends ClusterCommand {
     }
 
     /** A node removes its instances before it leaves, so their names come from the past. */
-    private static List<String> names(Member member, Past past) {
+    private static List<String> names(Member member, Past past, List<Site> sites) {
         boolean isNameless = !member.status().isLive() && member.instances().isEmpty();
         List<Instance> instances = isNameless ? past.ofNode(member.id()) : member.instances();
         List<String> names = new ArrayList<>(instances.stream().map(Instance::name).toList());
-        long held = member.held().stream().filter(it -> !it.isWithdrawn()).count();
+        List<String> linked =
+                sites.stream()
+                        .filter(
+                                it ->
+                                        it.links().stream()
+                                                .anyMatch(link -> link.node().equals(member.id())))
+                        .map(Site::name)
+                        .toList();
+        long held =
+                member.held().stream()
+                        .filter(it -> !it.isWithdrawn() && !it.isLink())
+                        .map(it -> Site.siteOf(it.instance().service()))
+                        .filter(site -> site.filter(linked::contains).isEmpty())
+                        .count();
         if (held > 0 && member.status().isLive()) {
             names.add("(holds " + held + ")");
+        }
+        if (!linked.isEmpty()) {
+            names.add("(link to " + Answer.names(linked) + ")");
         }
         return names;
     }

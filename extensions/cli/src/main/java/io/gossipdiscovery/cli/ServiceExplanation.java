@@ -80,9 +80,10 @@ final class ServiceExplanation {
                         .map(Address::toString)
                         .toList();
         boolean isYes = !routes.isEmpty() && routes.values().stream().allMatch(this::hasReachable);
-        Table table = ServicesCommand.table(view.catalog(), past, List.of(service));
+        Table table = ServicesCommand.table(view.catalog(), past, List.of(service), true);
 
         List<String> text = new ArrayList<>(headline(without));
+        View.failOverText(view.catalog(), service).ifPresent(text::add);
         text.addAll(table.text());
         text.addAll(advice(isYes));
         if (!silent.isEmpty()) {

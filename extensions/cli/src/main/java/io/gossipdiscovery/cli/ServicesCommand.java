@@ -9,8 +9,8 @@ import io.gossipdiscovery.cli.internal.View;
 import io.gossipdiscovery.diagnostics.EndedInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.MemberStatus;
-import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.routing.Route;
+import io.gossipdiscovery.routing.Router;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -25,7 +25,8 @@ import java.util.SortedSet;
         description = {
             "Lists services and their instances, and says why an instance gets no calls.",
             "The answer is no if a service that existed in the last hour is down.",
-            "With a name, the answer is yes if callers can use at least one instance."
+            "With a name, the answer is yes if callers can use at least one instance.",
+            "Fail-over to another site does not count."
         })
 final class ServicesCommand extends ClusterCommand {
     /** Maximum number of ended instances that are listed for a service. */
@@ -41,39 +42,63 @@ final class ServicesCommand extends ClusterCommand {
         Catalog catalog = view.catalog();
         SortedSet<String> known = past.services(view);
         if (service.isEmpty()) {
-            return list(catalog, past, known);
+            return listAll(catalog, past, known);
         }
-        if (!known.contains(service)) {
+        if (!known.contains(service) && catalog.all(service).isEmpty()) {
             return Answer.unknown("No service is called " + service + ".", service, known);
         }
-        Answer list = list(catalog, past, List.of(known.tailSet(service).first()));
-        boolean isCalled = !View.replying(View.route(catalog, service)).isEmpty();
+        String name = known.contains(service) ? known.tailSet(service).first() : service;
+        Answer list = list(catalog, past, List.of(name), true);
+        Route local = Router.create().withoutFailOver().route(catalog, service, 0);
+        boolean isCalled = !View.replying(local).isEmpty();
         return new Answer(isCalled, list.data(), list.text());
     }
 
+    /** Lists the services that run in this site or did so, and no instances of other sites. */
+    static Answer listAll(Catalog catalog, Past past, Collection<String> services) {
+        List<String> own = new ArrayList<>();
+        for (String service : services) {
+            if (catalog.all(service).stream().anyMatch(it -> it.site().isEmpty())
+                    || !past.ofService(service).isEmpty()
+                    || catalog.all(service).isEmpty() && catalog.remote(service).isEmpty()) {
+                own.add(service);
+            }
+        }
+        Answer list = list(catalog, past, own, false);
+        List<String> text = new ArrayList<>(list.text());
+        if (!catalog.sites().isEmpty()) {
+            text.add("Instances of other sites are not listed. See: sites");
+        }
+        return new Answer(list.isYes(), list.data(), text);
+    }
+
     /** Lists the instances. The answer is yes if no service is down. */
-    static Answer list(Catalog catalog, Past past, Collection<String> services) {
-        Table table = table(catalog, past, services);
+    private static Answer list(
+            Catalog catalog, Past past, Collection<String> services, boolean withRemote) {
+        Table table = table(catalog, past, services, withRemote);
         List<String> down = services.stream().filter(it -> View.isDown(catalog, it)).toList();
         List<String> text = new ArrayList<>(table.text());
         down.forEach(service -> text.add(View.downText(catalog, service)));
+        services.forEach(service -> View.failOverText(catalog, service).ifPresent(text::add));
         return new Answer(down.isEmpty(), table.data(), text);
     }
 
-    /** Has a row for each live instance, and for the last instances of a service that is down. */
-    static Table table(Catalog catalog, Past past, Collection<String> services) {
+    /**
+     * Has a row for each live instance, and for the last instances of a service that is down.
+     *
+     * @param withRemote whether to add the instances of other sites to which a service can fail
+     *     over
+     */
+    static Table table(
+            Catalog catalog, Past past, Collection<String> services, boolean withRemote) {
         Table table =
                 new Table("service", "instance", "address", "status", "version", "node", "called");
         for (String service : services) {
             Route route = View.route(catalog, service);
-            for (CatalogEntry it : catalog.all(service)) {
-                add(
-                        table,
-                        it.instance(),
-                        it.node(),
-                        it.isHeld(),
-                        View.status(it),
-                        called(route, it));
+            List<CatalogEntry> entries = new ArrayList<>(catalog.all(service));
+            entries.addAll(withRemote ? catalog.remote(service) : List.of());
+            for (CatalogEntry it : entries) {
+                add(table, it.instance(), where(it), View.status(it), called(route, it));
             }
             if (View.isDown(catalog, service)) {
                 for (EndedInstance it :
@@ -81,8 +106,7 @@ final class ServicesCommand extends ClusterCommand {
                     add(
                             table,
                             it.instance(),
-                            it.node(),
-                            false,
+                            it.node().address().toString(),
                             Past.status(it),
                             "no: it " + Past.how(it));
                 }
@@ -91,30 +115,34 @@ final class ServicesCommand extends ClusterCommand {
         return table;
     }
 
+    private static String where(CatalogEntry entry) {
+        String behind = View.count(entry) > 1 ? ", ingress of " + View.count(entry) : "";
+        return entry.site()
+                .map(site -> "site " + site + behind)
+                .orElse((entry.isHeld() ? "held by " : "") + entry.node().address());
+    }
+
     private static void add(
-            Table table,
-            Instance instance,
-            NodeId node,
-            boolean isHeld,
-            String status,
-            String called) {
+            Table table, Instance instance, String where, String status, String called) {
         table.add(
                 instance.service(),
                 instance.id(),
                 View.address(instance),
                 status,
                 instance.version(),
-                (isHeld ? "held by " : "") + node.address(),
+                where,
                 called);
     }
 
     static String called(Route route, CatalogEntry entry) {
-        Route.Reason reason = route.leftOut().get(entry);
+        Route.Reason reason = route.leftOut().getOrDefault(entry, route.remoteLeftOut().get(entry));
         if (reason != null) {
             return "no: " + reason.text();
         }
         if (entry.status() != MemberStatus.ALIVE) {
-            return "yes, but it does not reply";
+            return entry.site().isEmpty()
+                    ? "yes, but it does not reply"
+                    : "yes, but " + Route.Reason.SITE_SILENT.text();
         }
         return route.isFallback() ? "yes: there is no better one" : "yes";
     }

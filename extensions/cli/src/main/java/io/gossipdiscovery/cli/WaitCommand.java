@@ -5,6 +5,7 @@ import io.gossipdiscovery.cli.internal.Past;
 import io.gossipdiscovery.cli.internal.View;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.routing.Route;
+import io.gossipdiscovery.routing.Router;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -21,7 +22,8 @@ import java.util.TreeMap;
         name = "wait",
         description = {
             "Waits until callers know new instances of a service, for example during a deployment.",
-            "The answer is yes as soon as all nodes would call them."
+            "The answer is yes as soon as all nodes would call them.",
+            "Instances of another site count only for a name with that site, such as orders--us."
         })
 final class WaitCommand extends ClusterCommand {
     private static final long INTERVAL_MILLIS = 250;
@@ -140,16 +142,21 @@ final class WaitCommand extends ClusterCommand {
     }
 
     private boolean knowsService(View view) {
-        return view.catalog().services().stream().anyMatch(service::equalsIgnoreCase);
+        return !route(view).entries().isEmpty() || !route(view).leftOut().isEmpty();
+    }
+
+    private Route route(View view) {
+        return Router.create().withoutFailOver().route(view.catalog(), service, 0);
     }
 
     /** Returns how many healthy instances a node knows. A fallback does not count. */
     private long count(View view) {
-        Route route = View.route(view.catalog(), service);
+        Route route = route(view);
         return route.isFallback()
                 ? 0
-                : route.instances().stream()
-                        .filter(it -> version.isEmpty() || version.equals(it.version()))
-                        .count();
+                : route.entries().stream()
+                        .filter(it -> version.isEmpty() || version.equals(it.instance().version()))
+                        .mapToLong(View::count)
+                        .sum();
     }
 }

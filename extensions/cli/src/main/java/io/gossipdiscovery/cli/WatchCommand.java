@@ -17,7 +17,8 @@ import java.util.concurrent.Callable;
 
 @Command(
         name = "watch",
-        description = "Prints each change of a node or instance, until you stop it with Ctrl+C.")
+        description =
+                "Prints each change of a node, instance or site, until you stop it with Ctrl+C.")
 final class WatchCommand implements Callable<Integer> {
     /** {@code LocalTime.toString} would leave out the seconds at a full minute. */
     static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);

@@ -114,7 +114,7 @@ class OutageTest {
                                 member(2, "cart", MemberStatus.ALIVE),
                                 member(3, "stock", MemberStatus.SUSPECT)));
 
-        Answer answer = ServicesCommand.list(catalog, new Past(List.of()), catalog.services());
+        Answer answer = ServicesCommand.listAll(catalog, new Past(List.of()), catalog.services());
 
         assertThat(answer.isYes()).isFalse();
         assertThat(answer.text())

@@ -1,6 +1,7 @@
 package io.gossipdiscovery.cli.internal;
 
 import io.gossipdiscovery.NodeReader;
+import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.diagnostics.EndedInstance;
 import io.gossipdiscovery.diagnostics.EndedInstance.Cause;
 import io.gossipdiscovery.diagnostics.MemberDetails;
@@ -86,7 +87,9 @@ public record Past(List<EndedInstance> instances) {
     /** Returns the names of the services that the view lists or that have ended. */
     public SortedSet<String> services(View view) {
         SortedSet<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-        names.addAll(view.catalog().services());
+        Catalog catalog = view.catalog();
+        names.addAll(catalog.services());
+        names.addAll(View.imported(catalog));
         instances.forEach(it -> names.add(it.instance().service()));
         return names;
     }

@@ -2,21 +2,27 @@ package io.gossipdiscovery.cli.internal;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.internal.catalog.MemberCatalog;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.routing.FailOver;
 import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.routing.Router;
 
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** What one node knows about the cluster. */
 public record View(Address node, List<Member> members) {
@@ -41,10 +47,31 @@ public record View(Address node, List<Member> members) {
         return !all.isEmpty() && all.stream().noneMatch(it -> it.status() == MemberStatus.ALIVE);
     }
 
-    /** Returns whether no instance of the service works, not even one without a port. */
+    /**
+     * Returns whether no instance of the service works, not even one without a port. Fail-over does
+     * not count.
+     */
     public static boolean isDown(Catalog catalog, String service) {
-        Router router = Router.create().withInstancesWithoutPort();
+        Router router = Router.create().withInstancesWithoutPort().withoutFailOver();
         return replying(router.route(catalog, service, 0)).isEmpty();
+    }
+
+    /** Returns a text such as "orders: 2 of 6 here, 67 % of calls go to us", if calls leave. */
+    public static Optional<String> failOverText(Catalog catalog, String service) {
+        return route(catalog, service).failOver().map(it -> service + ": " + it.text());
+    }
+
+    /** Returns the number of instances behind the ingress of another site, and otherwise 1. */
+    public static long count(CatalogEntry entry) {
+        String text = entry.instance().metadata().getOrDefault(Site.INSTANCES, "");
+        return entry.site().isPresent() && text.matches("[1-9][0-9]{0,8}")
+                ? Long.parseLong(text)
+                : 1;
+    }
+
+    /** Returns the names of all imported services, such as {@code orders--us}. */
+    public static List<String> imported(Catalog catalog) {
+        return catalog.sites().stream().flatMap(site -> site.services().stream()).toList();
     }
 
     /** Returns the addresses of all members that are alive or suspect. */
@@ -71,28 +98,58 @@ public record View(Address node, List<Member> members) {
                                 .thenComparingLong(member -> member.id().generation()));
     }
 
-    /** Finds a held instance by its id, name or address. */
+    /** Finds a held instance of this site by its id, name or address. */
     public Optional<CatalogEntry> findHeld(String text) {
         Catalog catalog = catalog();
         return catalog.services().stream()
                 .flatMap(service -> catalog.all(service).stream())
-                .filter(entry -> entry.isHeld() && isNamed(entry.instance(), text))
+                .filter(entry -> entry.isHeld() && entry.site().isEmpty())
+                .filter(entry -> isNamed(entry.instance(), text))
                 .findFirst();
     }
 
-    /** Returns the status of each member and instance as text, to compare two views. */
+    /** Finds an instance of another site. Prefers the entry that fail-over uses. */
+    public Optional<CatalogEntry> findImport(String text) {
+        Catalog catalog = catalog();
+        return Stream.concat(
+                        catalog.services().stream().map(catalog::remote),
+                        imported(catalog).stream().map(catalog::all))
+                .flatMap(List::stream)
+                .filter(entry -> isNamed(entry.instance(), text))
+                .findFirst();
+    }
+
+    /** Returns the status of each member, instance and site as text, to compare two views. */
     public SortedMap<String, String> facts() {
         SortedMap<String, String> facts = new TreeMap<>();
         for (Member member : members) {
             facts.put("node " + member.id().address(), text(member.status()));
         }
         Catalog catalog = catalog();
-        for (String service : catalog.services()) {
+        for (Site site : catalog.sites()) {
+            List<String> parts = new ArrayList<>(site.problems());
+            parts.add(0, text(site.state()));
+            facts.put("site " + site.name(), String.join(", ", parts));
+        }
+        Set<String> services = new HashSet<>(catalog.services());
+        services.addAll(imported(catalog));
+        for (String service : services) {
+            if (!catalog.remote(service).isEmpty()) {
+                facts.put(
+                        "service " + service,
+                        route(catalog, service)
+                                .failOver()
+                                .map(FailOver::text)
+                                .orElse("no calls leave this site"));
+            }
             for (CatalogEntry entry : catalog.all(service)) {
+                // A site that falls silent is one change, and not one for each import.
+                String status =
+                        entry.site().isEmpty() ? status(entry) : text(entry.instance().status());
                 String version = entry.instance().version();
                 facts.put(
                         "instance " + entry.instance().name() + " at " + address(entry.instance()),
-                        status(entry) + (version.isEmpty() ? "" : ", version " + version));
+                        status + (version.isEmpty() ? "" : ", version " + version));
             }
         }
         return facts;
@@ -100,7 +157,11 @@ public record View(Address node, List<Member> members) {
 
     /** Returns what to say about a service that is down. */
     public static String downText(Catalog catalog, String service) {
-        return service + ": 0 up" + (isSilent(catalog, service) ? ", no instance replies" : "");
+        String here = catalog.remote(service).isEmpty() ? "" : " here";
+        return service
+                + ": 0 up"
+                + here
+                + (isSilent(catalog, service) ? ", no instance replies" : "");
     }
 
     public static String address(Instance instance) {

@@ -1,0 +1,136 @@
+package io.gossipdiscovery.cli;
+
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.Site;
+import io.gossipdiscovery.cli.internal.Cluster;
+import io.gossipdiscovery.cli.internal.Table;
+import io.gossipdiscovery.cli.internal.View;
+import io.gossipdiscovery.model.HeldInstance;
+import io.gossipdiscovery.model.SiteLink;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+@Command(
+        name = "sites",
+        description = {
+            "Lists the other sites, and the services whose calls go there.",
+            "The answer is yes if there are links, and all of them work without a problem."
+        })
+final class SitesCommand extends ClusterCommand {
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "SITE",
+            description = "Check only this one, and name its imported services")
+    private String name = "";
+
+    @Override
+    Answer ask(Cluster cluster) throws Cluster.NoAnswerException {
+        View view = cluster.view();
+        Catalog catalog = view.catalog();
+        if (catalog.sites().isEmpty()) {
+            return new Answer(false, List.of(), List.of(withoutLinks(view)));
+        }
+        if (name.isEmpty()) {
+            return list(catalog, catalog.sites());
+        }
+        List<Site> named = catalog.sites().stream().filter(it -> it.name().equals(name)).toList();
+        if (named.isEmpty()) {
+            List<String> known = catalog.sites().stream().map(Site::name).toList();
+            return Answer.unknown("No other site is called " + name + ".", name, known);
+        }
+        Answer answer = list(catalog, named);
+        List<String> text = new ArrayList<>(answer.text());
+        named.get(0).services().forEach(it -> text.add("Imported: " + it));
+        return new Answer(answer.isYes(), answer.data(), text);
+    }
+
+    private static String withoutLinks(View view) {
+        List<String> ended =
+                view.members().stream()
+                        .filter(member -> member.held().stream().anyMatch(HeldInstance::isLink))
+                        .map(member -> member.id().address().toString())
+                        .toList();
+        return "No node of this cluster has a link to another site."
+                + (ended.isEmpty() ? "" : " Link nodes that have ended: " + Answer.names(ended));
+    }
+
+    static Answer list(Catalog catalog, List<Site> sites) {
+        Table table = new Table("site", "state", "since", "round trip", "links", "imports");
+        List<String> notes = new ArrayList<>();
+        List<Map<String, Object>> data = new ArrayList<>();
+        for (Site site : sites) {
+            String since =
+                    site.since()
+                            .map(it -> it.truncatedTo(ChronoUnit.SECONDS).toString())
+                            .orElse("");
+            long instances =
+                    site.services().stream()
+                            .flatMap(service -> catalog.all(service).stream())
+                            .mapToLong(View::count)
+                            .sum();
+            table.add(
+                    site.name(),
+                    View.text(site.state()),
+                    since,
+                    site.roundTrip().map(it -> it.toMillis() + " ms").orElse(""),
+                    site.workingLinks() + " of " + site.links().size() + " work",
+                    count(site.services().size(), "service") + ", " + count(instances, "instance"));
+            site.problems().forEach(it -> notes.add(site.name() + ": " + it));
+            if (site.workingLinks() == 1) {
+                notes.add(site.name() + ": only one link node works. Run two.");
+            }
+            Map<String, Object> row = new LinkedHashMap<>();
+            row.put("site", site.name());
+            row.put("home", catalog.home().orElseThrow());
+            row.put("state", View.text(site.state()));
+            row.put("since", since);
+            site.roundTrip().ifPresent(it -> row.put("roundTripMillis", it.toMillis()));
+            row.put("links", site.links().stream().map(SitesCommand::address).toList());
+            row.put("workingLinks", site.workingLinks());
+            row.put("services", site.services());
+            row.put("instances", instances);
+            row.put("shares", shares(catalog, site));
+            row.put("problems", site.problems());
+            data.add(row);
+        }
+        List<String> text = new ArrayList<>();
+        text.add("This site is " + catalog.home().orElseThrow() + ".");
+        text.addAll(table.text());
+        text.addAll(notes);
+        catalog.services().forEach(it -> View.failOverText(catalog, it).ifPresent(text::add));
+        return new Answer(sites.stream().allMatch(SitesCommand::works), data, text);
+    }
+
+    /** Returns the part of the calls that the site gets, for each service that fails over to it. */
+    private static Map<String, Double> shares(Catalog catalog, Site site) {
+        Map<String, Double> shares = new LinkedHashMap<>();
+        for (String imported : site.services()) {
+            String service = Site.withoutSite(imported);
+            View.route(catalog, service)
+                    .failOver()
+                    .map(it -> it.shares().get(site.name()))
+                    .ifPresent(share -> shares.put(service, share));
+        }
+        return shares;
+    }
+
+    private static boolean works(Site site) {
+        return (site.state() == SiteLink.State.LINKED || site.state() == SiteLink.State.EXPORT_ONLY)
+                && site.problems().isEmpty();
+    }
+
+    private static String address(Site.Link link) {
+        return link.node().address().toString();
+    }
+
+    private static String count(long number, String noun) {
+        return number + " " + noun + (number == 1 ? "" : "s");
+    }
+}
