@@ -47,7 +47,7 @@ class SitesOnThePageTest {
         cluster.link("edge-1", "us", State.SILENT, MARKUP);
         browser.await("h1", "Site us has been silent since");
         browser.await(".sites .warning", MARKUP);
-        browser.await(".sites", "all not called while the site is silent");
+        browser.await(".sites", "all kept as a last resort, because the site is silent");
 
         cluster.link("edge-1", "us", State.LINKED, "");
         cluster.kill("orders-2");
@@ -67,6 +67,10 @@ class SitesOnThePageTest {
         cluster.kill("edge-1");
         browser.await("h1.alarm", "all calls go to us as a last resort");
         browser.await(".sites", "no link node of eu replies");
+
+        cluster.failToCall("stock--us");
+        browser.search("stock");
+        browser.await("#not-called + ul", "No instance is imported from the site us");
         assertThat(browser.consoleMessages()).isEmpty();
     }
 }

@@ -3,7 +3,7 @@
 import { failOverState } from './sites.js';
 import { clock, listOf } from './text.js';
 
-/** @import { AbsentService } from '../types.js' */
+/** @import { AbsentService, Cluster } from '../types.js' */
 
 /**
  * Returns the shape of a service, and its state in a few words.
@@ -25,9 +25,14 @@ export function absentState({ state, since, failOver }) {
  * Explains why a service has no instance.
  *
  * @param {AbsentService} service
+ * @param {Cluster} cluster
  */
-export function absentReason({ ended: [last], similar, failingSince }) {
+export function absentReason({ name, ended: [last], similar, failingSince }, { sites }) {
     const calls = failingSince ? `Calls from this application have failed since ${clock(failingSince)}.` : '';
+    const site = sites.find(it => name.toLowerCase().endsWith(`--${it.name}`));
+    if (site) {
+        return `No instance is imported from the site ${site.name}. ${calls} Check that site, the link's import and the name.`;
+    }
     if (!last) {
         const hint = similar.length ? `Similar: ${listOf(similar)}.` : 'Check the name, or start the service.';
         return `No instance in the last hour. ${calls} ${hint}`;

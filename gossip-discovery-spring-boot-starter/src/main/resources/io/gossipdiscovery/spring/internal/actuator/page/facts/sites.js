@@ -21,7 +21,7 @@ export const SITE_STATES = {
  */
 const REASONS = {
     STANDBY: 'on standby',
-    SITE_SILENT: 'not called while the site is silent',
+    SITE_SILENT: 'kept as a last resort, because the site is silent',
     EJECTED: 'ejected by this application',
     CALL_FAILED: 'not called after a failed call',
     FILTERED: 'excluded by an InstanceFilter',

@@ -42,7 +42,9 @@ function drawSite(site, lines, now) {
                 ${shown.length < imports.length && html`
                     <p class="import soft">${countOf(imports.length - shown.length, 'more service')}. The search finds them.</p>`}
             </div>
-            <span class="who">${countOf(imports.length, 'service')}, ${countOf(instances, 'instance')}</span>
+            <span class="who">
+                ${imports.length ? `${countOf(imports.length, 'service')}, ${countOf(instances, 'instance')}` : 'no imports'}
+            </span>
         </li>`;
 }
 
@@ -73,11 +75,12 @@ export function failOverSentence({ cluster, instances, absent }) {
     const [[service, failOver]] = all;
     const sites = listOf([...new Set(all.flatMap(([, it]) => Object.keys(it.shares)))]);
     const isAlarm = all.some(([, it]) => it.lastResort);
-    const silent = silentText(cluster.sites);
+    const silent = silentText(cluster.sites, false);
     if (all.length > 1) {
+        const calls = all.some(([, it]) => it.here) ? 'Some of their calls' : 'Their calls';
         return {
             fact: `${all.length} services have too few instances here.`,
-            effect: `Calls go to ${sites}${isAlarm ? ', some as a last resort' : ''}. ${silent}`,
+            effect: `${calls} go to ${sites}${isAlarm ? ', some as a last resort' : ''}. ${silent}`,
             isAlarm,
         };
     }
@@ -89,15 +92,20 @@ export function failOverSentence({ cluster, instances, absent }) {
     };
 }
 
-/** @param {SiteDescriptor[]} sites */
-function silentText(sites) {
+/**
+ * @param {SiteDescriptor[]} sites
+ * @param {boolean} withTime
+ */
+function silentText(sites, withTime) {
     const silent = sites.filter(site => !SITE_STATES[site.state].works);
     if (silent.length !== 1) {
         return silent.length ? `${silent.length} sites are not linked.` : '';
     }
     const [{ name, state, since }] = silent;
     const { label } = SITE_STATES[state];
-    return since ? `Site ${name} has been ${label} since ${clock(Date.parse(since))}.` : `Site ${name} is ${label}.`;
+    return since && withTime
+        ? `Site ${name} has been ${label} since ${clock(Date.parse(since))}.`
+        : `Site ${name} is ${label}.`;
 }
 
 /**
@@ -111,7 +119,7 @@ export function silentSentence({ sites }) {
     }
     const there = silent.length === 1 ? 'there' : 'to them';
     return {
-        fact: silentText(silent),
+        fact: silentText(silent, true),
         effect: silent.some(site => site.imports.length)
             ? `Calls go ${there} only as a last resort.`
             : `No call can go ${there}.`,
