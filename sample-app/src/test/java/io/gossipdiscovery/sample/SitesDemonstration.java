@@ -158,8 +158,15 @@ public final class SitesDemonstration {
             startLinkOfUs();
         }
         String linked = "\"us\":\"linked\"";
-        await(() -> get("/actuator/health").filter(it -> it.contains(linked) != wasRunning).isPresent());
-        say(wasRunning ? "us is silent. It gets calls only if eu has no instance." : "us is linked again.");
+        await(
+                () ->
+                        get("/actuator/health")
+                                .filter(it -> it.contains(linked) != wasRunning)
+                                .isPresent());
+        say(
+                wasRunning
+                        ? "us is silent. It gets calls only if eu has no instance."
+                        : "us is linked again.");
         countCalls();
     }
 
@@ -175,7 +182,10 @@ public final class SitesDemonstration {
     }
 
     private void startLinkOfEu() throws IOException {
-        startLink(eu, "--link us --url http://127.0.0.1:%d --fail-over sample-app".formatted(us.linkPort));
+        startLink(
+                eu,
+                "--link us --url http://127.0.0.1:%d --fail-over sample-app"
+                        .formatted(us.linkPort));
     }
 
     private void startLinkOfUs() throws IOException {
