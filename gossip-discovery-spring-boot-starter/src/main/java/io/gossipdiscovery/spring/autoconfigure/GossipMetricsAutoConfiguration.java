@@ -1,7 +1,6 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
 import io.gossipdiscovery.spring.internal.actuator.GossipMeters;
-import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.monitoring.AvoidedInstances;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -20,8 +19,7 @@ import org.springframework.context.annotation.Bean;
 public final class GossipMetricsAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
-    GossipMeters gossipMeters(
-            GossipNode node, AvoidedInstances avoided, ApplicationRouting routing) {
-        return new GossipMeters(node, avoided, routing.router());
+    GossipMeters gossipMeters(GossipNode node, AvoidedInstances avoided) {
+        return new GossipMeters(node, avoided);
     }
 }

@@ -6,7 +6,6 @@ import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.diagnostics.EndedInstance;
 import io.gossipdiscovery.diagnostics.EndedInstance.Cause;
 import io.gossipdiscovery.diagnostics.Explanation.Status;
-import io.gossipdiscovery.diagnostics.HistoryEntry;
 import io.gossipdiscovery.internal.common.SimilarNames;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
@@ -16,8 +15,8 @@ import io.gossipdiscovery.routing.CallHistory;
 import io.gossipdiscovery.routing.CallHistory.Failures;
 import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.routing.Route.Reason;
+import io.gossipdiscovery.routing.Router;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.EjectionDescriptor;
-import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.EventDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.FiguresDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.HolderDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.InstanceDescriptor;
@@ -53,7 +52,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Describes the members, instances and events that a node knows at one moment. */
+/** Describes the members, instances and sites that a node knows at one moment. */
 final class ClusterDescriber {
     /**
      * Maximum number of ended instances in the description of a service. Older ones are left out.
@@ -98,7 +97,11 @@ final class ClusterDescriber {
             ended.computeIfAbsent(it.instance().service(), name -> new ArrayList<>()).add(0, it);
         }
         catalog = running.catalog();
-        routes = service -> routing.router().route(catalog, service, nowNanos);
+        Router local = routing.router().withoutFailOver();
+        routes =
+                name ->
+                        (isInOtherRegistry(name) ? local : routing.router())
+                                .route(catalog, name, nowNanos);
         called.list(now).forEach(it -> tries.put(it.service(), it));
         for (String service : catalog.services()) {
             addRoute(service);
@@ -106,6 +109,12 @@ final class ClusterDescriber {
                     .filter(it -> it.isHeld() && it.site().isEmpty())
                     .forEach(held::add);
         }
+    }
+
+    /** The load balancer prefers the instances of another registry to those of another site. */
+    private boolean isInOtherRegistry(String service) {
+        Tries tried = tries.get(service);
+        return tried != null && tried.found() == Found.IN_OTHER_REGISTRY;
     }
 
     private void addRoute(String service) {
@@ -314,17 +323,6 @@ final class ClusterDescriber {
 
     private static boolean runs(InstanceDescriptor instance) {
         return instance.state() != CallStatus.DEAD;
-    }
-
-    /**
-     * Returns the node's event log without SUSPECTED entries, which are redundant. A current
-     * suspicion shows in the member's status, and a past one as an entry such as RECOVERED or DIED.
-     */
-    List<EventDescriptor> events() {
-        return running.diagnostics().history().stream()
-                .filter(event -> event.kind() != HistoryEntry.Kind.SUSPECTED)
-                .map(EventDescriptor::of)
-                .toList();
     }
 
     private InstanceDescriptor describe(Member member, Instance instance, Status status) {

@@ -261,7 +261,19 @@ public record ClusterDescriptor(
             @Nullable InstanceStatus state,
             @Nullable String reason,
             @Nullable String published) {
-        static EventDescriptor of(HistoryEntry event) {
+        /**
+         * Returns the node's event log without SUSPECTED entries, which are redundant. A current
+         * suspicion shows in the member's status, and a past one as an entry such as RECOVERED or
+         * DIED.
+         */
+        static List<EventDescriptor> listOf(List<HistoryEntry> history) {
+            return history.stream()
+                    .filter(event -> event.kind() != HistoryEntry.Kind.SUSPECTED)
+                    .map(EventDescriptor::of)
+                    .toList();
+        }
+
+        private static EventDescriptor of(HistoryEntry event) {
             Member member = event.member();
             Instance first = member == null ? null : member.firstInstance().orElse(null);
             HistoryEntry.Kind kind = event.kind();

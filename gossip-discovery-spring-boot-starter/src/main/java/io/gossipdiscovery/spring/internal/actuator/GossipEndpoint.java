@@ -4,6 +4,7 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.diagnostics.SettingsComparison;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.EventDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.FiguresDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.InstanceDescriptor;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
@@ -161,7 +162,7 @@ public final class GossipEndpoint {
                 services,
                 describer.absent(services),
                 describer.sites(),
-                describer.events(),
+                EventDescriptor.listOf(running.diagnostics().history()),
                 running.diagnostics().counters(),
                 calls,
                 settings);

@@ -7,9 +7,8 @@ import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.routing.CallStatistics.State;
-import io.gossipdiscovery.routing.Router;
-import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.gossipdiscovery.spring.internal.actuator.SelfDescriptor.Encryption;
+import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
 import io.gossipdiscovery.spring.internal.monitoring.AvoidedInstances;
 import io.gossipdiscovery.spring.internal.monitoring.SiteMeters;
 import io.gossipdiscovery.spring.node.GossipNode;
@@ -24,7 +23,7 @@ import org.springframework.context.ApplicationListener;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.ToDoubleFunction;
@@ -44,12 +43,10 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
 
     private final GossipNode node;
     private final AvoidedInstances avoided;
-    private final Router router;
-    private final Set<String> called = ConcurrentHashMap.newKeySet();
+    private final Map<String, DiscoveryClient> called = new ConcurrentHashMap<>();
     private final List<SiteMeters> sites = new CopyOnWriteArrayList<>();
 
-    public GossipMeters(GossipNode node, AvoidedInstances avoided, Router router) {
-        this.router = router;
+    public GossipMeters(GossipNode node, AvoidedInstances avoided) {
         this.node = node;
         this.avoided = avoided;
     }
@@ -64,7 +61,7 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
         bindRejections(registry);
         bindThrottled(registry, "bytes_per_second", "gossip.throttled");
         bindThrottled(registry, "metadata_changes", "metadata.throttled");
-        sites.add(new SiteMeters(node, router, registry));
+        sites.add(new SiteMeters(node, registry));
         updateSites();
     }
 
@@ -80,7 +77,7 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
 
     /** Registers the gauges of a called service. Returns the one of its callable instances. */
     public Gauge bindCalledService(MeterRegistry registry, String service, DiscoveryClient client) {
-        called.add(service);
+        called.put(service, client);
         updateSites();
         for (State reason : List.of(State.FAILING, State.SLOW)) {
             gauge("gossip.avoided.instances", running -> countAvoided(service, reason))
@@ -226,11 +223,7 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
     private static long countCallable(String service, DiscoveryClient client) {
         boolean namesSite = Site.siteOf(service).isPresent();
         return client.getInstances(service).stream()
-                .filter(
-                        it ->
-                                namesSite
-                                        || !(it instanceof GossipServiceInstance)
-                                        || !it.getMetadata().containsKey(Site.FAIL_OVER))
+                .filter(it -> namesSite || !ServiceInstances.isRemote(it))
                 .count();
     }
 

@@ -3,18 +3,21 @@ package io.gossipdiscovery.spring.internal.monitoring;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.SiteLink;
-import io.gossipdiscovery.routing.Router;
+import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
 import io.gossipdiscovery.spring.internal.monitoring.SitesDescriptor.ImportDescriptor;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
@@ -23,23 +26,22 @@ import java.util.stream.Collectors;
 /** The gauges of other sites in one registry. They come and go with the sites. Thread-safe. */
 public final class SiteMeters {
     private final GossipNode node;
-    private final Router router;
     private final MeterRegistry registry;
     private final Map<String, List<Gauge>> bySite = new HashMap<>();
     private final Map<String, List<Gauge>> byService = new HashMap<>();
 
-    public SiteMeters(GossipNode node, Router router, MeterRegistry registry) {
+    public SiteMeters(GossipNode node, MeterRegistry registry) {
         this.node = node;
-        this.router = router;
         this.registry = registry;
     }
 
     /**
      * Adds and removes gauges, so that they fit the present catalog.
      *
-     * @param called the services that this application has called
+     * @param called the services that this application has called, each with the discovery client
+     *     of its load balancer
      */
-    public synchronized void update(Collection<String> called) {
+    public synchronized void update(Map<String, DiscoveryClient> called) {
         Catalog catalog = node.catalog();
         update(
                 bySite,
@@ -47,10 +49,10 @@ public final class SiteMeters {
                 this::registerSite);
         update(
                 byService,
-                called.stream()
+                called.keySet().stream()
                         .filter(it -> !catalog.remote(it).isEmpty())
                         .collect(Collectors.toSet()),
-                this::registerService);
+                name -> registerService(name, Objects.requireNonNull(called.get(name))));
     }
 
     private void update(
@@ -89,9 +91,9 @@ public final class SiteMeters {
         return gauges;
     }
 
-    private List<Gauge> registerService(String service) {
+    private List<Gauge> registerService(String service, DiscoveryClient client) {
         return List.of(
-                gauge("gossip.failover.share", catalog -> share(catalog, service))
+                gauge("gossip.failover.share", catalog -> share(client.getInstances(service)))
                         .tag("gossip.service", service)
                         .description(
                                 "Part of this application's calls that go to other sites, from 0 to"
@@ -99,11 +101,10 @@ public final class SiteMeters {
                         .register(registry));
     }
 
-    private double share(Catalog catalog, String service) {
-        return router.route(catalog, service, System.nanoTime()).failOver().stream()
-                .flatMap(it -> it.shares().values().stream())
-                .mapToDouble(Double::doubleValue)
-                .sum();
+    /** Each instance in the load balancer's list gets an equal part of the calls. */
+    private static double share(List<ServiceInstance> instances) {
+        long remote = instances.stream().filter(ServiceInstances::isRemote).count();
+        return remote / (double) Math.max(1, instances.size());
     }
 
     private long countImports(Site site) {

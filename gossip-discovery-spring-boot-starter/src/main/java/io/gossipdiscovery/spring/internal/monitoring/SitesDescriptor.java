@@ -126,13 +126,15 @@ public record SitesDescriptor(
             Route route = routes.apply(failsOver ? Site.withoutSite(name) : name);
             Optional<String> site = Site.siteOf(name);
             Map<Reason, Long> leftOut = new TreeMap<>();
-            (failsOver ? route.remoteLeftOut() : route.leftOut())
-                    .forEach(
-                            (entry, reason) -> {
-                                if (entry.site().equals(site)) {
-                                    leftOut.merge(reason, count(List.of(entry)), Long::sum);
-                                }
-                            });
+            Map<CatalogEntry, Reason> reasons = failsOver ? route.remoteLeftOut() : route.leftOut();
+            // A route without fail-over has no reasons for remote instances.
+            Reason otherwise = failsOver && route.failOver().isEmpty() ? Reason.STANDBY : null;
+            for (CatalogEntry entry : failsOver ? catalog.remote(Site.withoutSite(name)) : all) {
+                if (entry.site().equals(site)) {
+                    Optional.ofNullable(reasons.getOrDefault(entry, otherwise))
+                            .ifPresent(it -> leftOut.merge(it, count(List.of(entry)), Long::sum));
+                }
+            }
             return new ImportDescriptor(
                     name, failsOver, hasKey(all, Site.INSTANCES), count(all), leftOut);
         }

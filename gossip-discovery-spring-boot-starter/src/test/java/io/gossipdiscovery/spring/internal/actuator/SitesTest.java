@@ -18,6 +18,8 @@ import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
 import io.gossipdiscovery.spring.discovery.InstanceFilter;
 import io.gossipdiscovery.spring.discovery.SiteChangedEvent;
 import io.gossipdiscovery.spring.internal.monitoring.AdminDiscoveryClient;
+import io.gossipdiscovery.spring.internal.monitoring.CalledServices;
+import io.gossipdiscovery.spring.internal.monitoring.CalledServices.Found;
 import io.gossipdiscovery.spring.internal.node.ConfigMapping;
 import io.gossipdiscovery.spring.node.GossipNode;
 
@@ -82,6 +84,7 @@ class SitesTest {
         await().atMost(LIMIT)
                 .until(log::getOut, it -> it.contains("Calls to orders leave this site: 2 of 6"));
         noneFailOver();
+        anotherRegistryComesFirst();
         theSiteFallsSilent();
         await().atMost(LIMIT)
                 .untilAsserted(() -> assertThat(events).endsWith("us LINKED", "us SILENT"));
@@ -145,6 +148,16 @@ class SitesTest {
             assertThat(admin.getInstances("ledger--us")).isEmpty();
             assertThat(admin.getInstances("orders")).isEmpty();
         }
+    }
+
+    private void anotherRegistryComesFirst() {
+        CalledServices called = shop.getBean(CalledServices.class);
+        called.add("orders", Found.IN_OTHER_REGISTRY, Instant.now());
+
+        awaitField("gossip/orders", "$.state", "OTHER_REGISTRY");
+        awaitField("gossip", "$.sites.failOvers", Map.of());
+        awaitField("gossip", "$.sites.others[0].imports[1].leftOut", Map.of("STANDBY", 6));
+        called.add("orders", Found.BY_GOSSIP, Instant.now());
     }
 
     private void theSiteFallsSilent() {
