@@ -52,8 +52,10 @@ class OnePlaceDecidesTest {
                         "CallStatus",
                         "Cluster", // finds what clients have registered at other bridges
                         "ClusterDescriber",
+                        "ClusterDescriptor",
                         "Drain", // looks for a replacement that is starting
                         "EndedInstances", // records whether an instance was ever UP
+                        "ExplainCommand", // looks whether a name is that of a service
                         "FixedService", // looks whether a live agent holds it
                         "GossipMeters",
                         "HeldCatalog",
@@ -64,6 +66,9 @@ class OnePlaceDecidesTest {
                         "MonitoredInstance", // shows the status to Admin and Prometheus
                         "NodeOptions", // asks whether a network interface is up
                         "ServicesCommand",
+                        "SiteMeters",
+                        "SitesCommand",
+                        "SitesDescriptor",
                         "View");
     }
 
