@@ -98,6 +98,9 @@ class SitesCommandTest {
                 cluster.run("wait", "orders", "--timeout", "0"), 1, "No node knows an instance");
         assertResult(cluster.run("wait", "orders--us", "--instances", "3"), 0, "2 of 2 nodes");
         assertResult(cluster.run("wait", "ledger--us", "--instances", "5"), 0, "2 of 2 nodes");
+
+        announce(State.SILENT, "");
+        assertResult(cluster.run("explain", "orders"), 1, failOver + " as a last resort");
     }
 
     @Test

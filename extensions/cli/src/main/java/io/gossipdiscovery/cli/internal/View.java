@@ -58,7 +58,9 @@ public record View(Address node, List<Member> members) {
 
     /** Returns a text such as "orders: 2 of 6 here, 67 % of calls go to us", if calls leave. */
     public static Optional<String> failOverText(Catalog catalog, String service) {
-        return route(catalog, service).failOver().map(it -> service + ": " + it.text());
+        Route route = route(catalog, service);
+        String how = route.isFallback() ? " as a last resort" : "";
+        return route.failOver().map(it -> service + ": " + it.text() + how);
     }
 
     /** Returns the number of instances behind the ingress of another site, and otherwise 1. */
