@@ -99,7 +99,7 @@ public final class SitesDemonstration {
         new SecureRandom().nextBytes(random);
         Files.writeString(key, Base64.getEncoder().encodeToString(random) + "\n");
         say("%nStarting the sites eu and us: two link nodes and four applications.");
-        say("Their logs are in %s.%n", folder);
+        say("This can take a minute. Their logs are in %s.%n", folder);
         startLinkOfEu();
         startLinkOfUs();
         startApplication(
@@ -108,7 +108,7 @@ public final class SitesDemonstration {
                 "--spring.application.name=gateway",
                 "--server.port=" + webPort,
                 "--gossip.discovery.bind.port=" + eu.firstPort);
-        startApplication("sample-app-us", us, "--gossip.discovery.bind.port=" + us.firstPort);
+        startApplication("sample-app-us-1", us, "--gossip.discovery.bind.port=" + us.firstPort);
         startInEu();
         startInEu();
         await(() -> count("sample-app") == 2 && count("sample-app--us") == 1);
