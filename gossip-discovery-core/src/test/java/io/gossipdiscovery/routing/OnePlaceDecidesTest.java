@@ -65,6 +65,7 @@ class OnePlaceDecidesTest {
                         "MemoryCluster", // compares what the nodes list
                         "MonitoredInstance", // shows the status to Admin and Prometheus
                         "NodeOptions", // asks whether a network interface is up
+                        "Repair", // compares the imports of a link with the catalog
                         "ServicesCommand",
                         "SiteMeters",
                         "SitesCommand",

@@ -1,11 +1,11 @@
 package io.gossipdiscovery.bridge;
 
+import io.gossipdiscovery.bridge.internal.runtime.Ports;
+
 import org.jspecify.annotations.Nullable;
 
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Collections;
@@ -71,27 +71,8 @@ public final class BridgeConfig {
     public BridgeConfig withPort(Api api, String address) {
         Map<Api, InetSocketAddress> ports = new EnumMap<>(Api.class);
         ports.putAll(values.ports);
-        ports.put(api, parse(api, address.strip()));
+        ports.put(api, Ports.parse(api.toString(), address, 8761));
         return with(it -> it.ports = Collections.unmodifiableMap(ports));
-    }
-
-    private static InetSocketAddress parse(Api api, String address) {
-        try {
-            if (address.matches("\\d+")) {
-                return new InetSocketAddress(
-                        InetAddress.getLoopbackAddress(), Integer.parseInt(address));
-            }
-            URI uri = new URI("//" + address).parseServerAuthority();
-            InetSocketAddress parsed = new InetSocketAddress(uri.getHost(), uri.getPort());
-            if (!parsed.isUnresolved() && address.equals(uri.getHost() + ":" + uri.getPort())) {
-                return parsed;
-            }
-        } catch (URISyntaxException | IllegalArgumentException e) {
-            // see below
-        }
-        throw new BridgeSettingException(
-                "{%s} is '%s'. Write a port such as 8761 for this machine only, or an address of this machine and a port such as 0.0.0.0:8761."
-                        .formatted(api, address));
     }
 
     /**

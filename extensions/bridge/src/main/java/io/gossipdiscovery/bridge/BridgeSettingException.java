@@ -4,10 +4,12 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A bridge cannot start with its settings. The message names the setting and the fix. */
+/** A bridge or a link cannot start with its settings. The message names the setting and the fix. */
 public final class BridgeSettingException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
-    private static final Pattern SETTING = Pattern.compile("\\{([a-z-]+)}");
+
+    /** The word {@code service} in braces is no setting, but part of a site's address. */
+    private static final Pattern SETTING = Pattern.compile("\\{(?!service})([a-z-]+)}");
 
     /** The message, with the name of each setting in braces. */
     private final String template;

@@ -19,16 +19,12 @@ import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.Counters;
 import io.gossipdiscovery.bridge.internal.runtime.Ports;
 import io.gossipdiscovery.model.Subscription;
-import io.netty.channel.Channel;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.SingleThreadEventLoop;
-import io.netty.util.concurrent.DefaultThreadFactory;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.net.InetSocketAddress;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
@@ -54,12 +50,9 @@ public final class RunningBridge implements Bridge {
     /** The watchers that the parts have added to the node. */
     private final List<Subscription> subscriptions = new CopyOnWriteArrayList<>();
 
-    @SuppressWarnings("deprecation") // Netty 4.1 lacks the replacement
     private RunningBridge(GossipDiscovery node, BridgeConfig config) {
         security = new Security(config);
-        thread =
-                new io.netty.channel.nio.NioEventLoopGroup(
-                        1, new DefaultThreadFactory("gossip-bridge", true));
+        thread = Ports.newLoop("gossip-bridge");
         context = new BridgeContext(node, config, thread.next(), new Counters());
         startup = new Startup(context);
     }
@@ -75,19 +68,7 @@ public final class RunningBridge implements Bridge {
         }
     }
 
-    /** Netty 4.2 leaves its channels open if the loop is running a task when it is shut down. */
-    private void closeChannelsAtShutdown() {
-        SingleThreadEventLoop loop = (SingleThreadEventLoop) context.loop();
-        loop.addShutdownHook(
-                () -> {
-                    List<Channel> channels = new ArrayList<>();
-                    loop.registeredChannelsIterator().forEachRemaining(channels::add);
-                    channels.forEach(Channel::close);
-                });
-    }
-
     private void open() {
-        closeChannelsAtShutdown();
         context.config()
                 .ports()
                 .forEach((api, address) -> addresses.put(api, listen(api, address)));

@@ -6,6 +6,8 @@ import io.gossipdiscovery.bridge.BridgeConfig;
 import io.gossipdiscovery.bridge.BridgeSettingException;
 import io.gossipdiscovery.bridge.internal.TextSettings;
 import io.gossipdiscovery.bridge.internal.access.ServicePatterns;
+import io.gossipdiscovery.bridge.sites.Links;
+import io.gossipdiscovery.bridge.sites.SitesConfig;
 import io.gossipdiscovery.cli.internal.Log;
 import io.gossipdiscovery.model.Subscription;
 
@@ -21,6 +23,7 @@ import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
@@ -29,11 +32,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** Runs a node and a bridge until a signal arrives. */
+/** Runs a node, a bridge and links until a signal arrives. */
 @Command(
         name = "agent",
         description = {
-            "Runs a node that serves programs without the library.",
+            "Runs a node that serves programs without the library, or links this site to others.",
             "A port without a host is for this machine only. Without any, the agent is a seed."
         },
         exitCodeList = {"0:stopped by a signal", "2:wrong usage"})
@@ -133,6 +136,7 @@ public final class AgentCommand implements Callable<Integer> {
             description = "End of the names in DNS. Default: consul")
     private String domain = "";
 
+    @Mixin private SiteOptions siteOptions = new SiteOptions();
     @Mixin private NodeOptions nodeOptions = new NodeOptions();
 
     @Override
@@ -140,15 +144,16 @@ public final class AgentCommand implements Callable<Integer> {
         Log.show(Level.INFO);
         try {
             BridgeConfig config = bridgeConfig();
+            Optional<SitesConfig> sites = siteOptions.config();
             GossipDiscovery node = nodeOptions.start(shared);
             try {
-                serve(node, config);
+                serve(node, config, sites);
             } finally {
                 NodeOptions.leave(node);
             }
             return 0;
         } catch (BridgeSettingException e) {
-            throw new ParameterException(spec.commandLine(), e.getMessage(name -> "--" + name));
+            throw new ParameterException(spec.commandLine(), e.getMessage(SiteOptions::option));
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()));
         }
@@ -177,19 +182,24 @@ public final class AgentCommand implements Callable<Integer> {
                 : value.toString();
     }
 
-    private void serve(GossipDiscovery node, BridgeConfig config) throws InterruptedException {
+    private void serve(GossipDiscovery node, BridgeConfig config, Optional<SitesConfig> sites) throws InterruptedException {
         List<FixedService> fixed = services.stream().map(it -> new FixedService(node, it)).toList();
         CountDownLatch stopped = new CountDownLatch(1);
         Signals.handle(signal -> stopped.countDown(), "TERM", "INT", "HUP");
         // One thread for each service, so that a silent one delays no other.
         ScheduledExecutorService probes = Executors.newScheduledThreadPool(fixed.size());
         Bridge bridge = null;
+        Links links = null;
         try {
             startProbes(node, fixed, new ServicePatterns(config.noProbe()), probes);
             bridge = config.ports().isEmpty() ? null : Bridge.start(node, config);
+            links = sites.map(it -> Links.start(node, it)).orElse(null);
             SmallHeap.keep();
             stopped.await();
         } finally {
+            if (links != null) {
+                links.close();
+            }
             if (bridge != null) {
                 bridge.close();
             }

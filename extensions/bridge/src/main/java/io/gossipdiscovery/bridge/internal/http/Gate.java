@@ -17,6 +17,9 @@ public final class Gate {
     /** For a port on loopback without tokens. */
     public static final Gate THIS_MACHINE = new Gate(null, true);
 
+    /** For the port of links. Its handler refuses each POST that lacks the key of a link. */
+    public static final Gate KEY_IN_BODY = new Gate(null, false);
+
     private final @Nullable Tokens tokens;
     private final boolean checksHost;
 
@@ -55,6 +58,11 @@ public final class Gate {
                     "Send a token of the bridge's token file: as the password in the URL, as X-Consul-Token or as Bearer.");
         }
         return rights;
+    }
+
+    /** Returns whether the client is known to be no stranger before the handler has run. */
+    boolean knowsClient() {
+        return this != KEY_IN_BODY;
     }
 
     private static boolean isLocalName(String hostAndPort) {

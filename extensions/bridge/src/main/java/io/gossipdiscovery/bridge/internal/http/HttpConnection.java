@@ -161,9 +161,14 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
         CompletableFuture<Response> response;
         try {
             ServicePatterns rights = gate.admit(complete);
-            connections.admitted(this);
+            if (gate.knowsClient()) {
+                connections.admitted(this);
+            }
             cancelTimeout(); // a handler limits its own waits
             response = handler.handle(complete.with(bytes, rights));
+            if (!gate.knowsClient() && complete.method().equals("POST")) {
+                connections.admitted(this);
+            }
         } catch (RuntimeException e) {
             response = CompletableFuture.failedFuture(e);
         }

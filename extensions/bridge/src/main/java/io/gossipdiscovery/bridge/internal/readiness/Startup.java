@@ -38,7 +38,7 @@ public final class Startup {
      * Time for the other nodes to return to a seed that was down. A seed that has just started
      * knows no service, so finding it is not enough.
      */
-    private static final long REUNION_NANOS = TimeUnit.SECONDS.toNanos(5);
+    public static final long REUNION_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private static final Logger log = LoggerFactory.getLogger(Startup.class);
 
@@ -138,7 +138,7 @@ public final class Startup {
     private Readiness facts() {
         boolean isJoining = node.diagnostics().isJoining(); // first, so that the rest is newer
         List<Member> live = node.members().stream().filter(it -> it.status().isLive()).toList();
-        if (!isJoining && live.size() == 1 && hasOtherSeeds()) {
+        if (!isJoining && live.size() == 1 && hasOtherSeeds(node)) {
             aloneNanos = System.nanoTime();
         }
         boolean lacksPeers =
@@ -153,7 +153,8 @@ public final class Startup {
                 node.catalog().services().isEmpty());
     }
 
-    private boolean hasOtherSeeds() {
+    /** Returns whether a node has a seed that is not the node itself. */
+    public static boolean hasOtherSeeds(GossipDiscovery node) {
         return node.diagnostics().seeds().stream()
                 .anyMatch(seed -> !seed.addresses().equals(List.of(node.self().address())));
     }

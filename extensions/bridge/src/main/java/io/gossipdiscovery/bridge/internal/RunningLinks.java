@@ -1,0 +1,160 @@
+package io.gossipdiscovery.bridge.internal;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.bridge.internal.exports.Exporter;
+import io.gossipdiscovery.bridge.internal.http.Connections;
+import io.gossipdiscovery.bridge.internal.http.Gate;
+import io.gossipdiscovery.bridge.internal.http.HttpConnection;
+import io.gossipdiscovery.bridge.internal.imports.Link;
+import io.gossipdiscovery.bridge.internal.link.LinkContext;
+import io.gossipdiscovery.bridge.internal.link.LinkCounters;
+import io.gossipdiscovery.bridge.internal.link.LinkKeys;
+import io.gossipdiscovery.bridge.internal.runtime.Counters;
+import io.gossipdiscovery.bridge.internal.runtime.Ports;
+import io.gossipdiscovery.bridge.sites.Links;
+import io.gossipdiscovery.bridge.sites.SitesConfig;
+import io.gossipdiscovery.model.Subscription;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.EventLoopGroup;
+import io.netty.util.concurrent.DefaultThreadFactory;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** Wires the parts of the links together, and starts and stops them. */
+public final class RunningLinks implements Links {
+    private static final Logger log = LoggerFactory.getLogger(RunningLinks.class);
+
+    /** Time between two looks at the state of each link. */
+    private static final long TICK_MILLIS = 100;
+
+    /** Time between two looks at the key files. */
+    private static final long RELOAD_SECONDS = 1;
+
+    /** Maximum time that {@link #close} waits for the event loop. */
+    private static final long CLOSE_SECONDS = 5;
+
+    /** Maximum number of look-ups at a time. Each URL has at most one in the queue. */
+    private static final int LOOK_UP_THREADS = 4;
+
+    /** Maximum number of connections to the port. Those of strangers are closed first. */
+    private static final int MAX_CONNECTIONS = 1024;
+
+    private final EventLoopGroup thread = Ports.newLoop("gossip-links");
+    private final ScheduledExecutorService keyReader =
+            Executors.newSingleThreadScheduledExecutor(
+                    new DefaultThreadFactory("gossip-links-keys", true));
+    private final ThreadPoolExecutor lookUps =
+            new ThreadPoolExecutor(
+                    LOOK_UP_THREADS,
+                    LOOK_UP_THREADS,
+                    5,
+                    TimeUnit.SECONDS,
+                    new LinkedBlockingQueue<>(),
+                    new DefaultThreadFactory("gossip-links-names", true),
+                    new ThreadPoolExecutor.DiscardPolicy());
+    private final AtomicBoolean isClosed = new AtomicBoolean();
+    private final LinkContext context;
+
+    private volatile List<Link> links = List.of();
+    private volatile @Nullable InetSocketAddress address;
+    private volatile @Nullable Subscription watch;
+
+    private RunningLinks(GossipDiscovery node, SitesConfig config) {
+        lookUps.allowCoreThreadTimeOut(true);
+        context = new LinkContext(node, config, thread.next(), lookUps, new LinkCounters());
+    }
+
+    public static Links start(GossipDiscovery node, SitesConfig config) {
+        SitesCheck.check(config);
+        List<LinkKeys> keys = SitesCheck.readKeys(config, node.config().security());
+        RunningLinks links = new RunningLinks(node, config);
+        try {
+            links.open(keys);
+            return links;
+        } catch (RuntimeException | Error e) {
+            links.close();
+            throw e;
+        }
+    }
+
+    private void open(List<LinkKeys> keys) {
+        context.config().listen().ifPresent(it -> listen(it, new Exporter(context, keys)));
+        links = Link.of(context, keys);
+        links.forEach(Link::announce);
+        eachTick(() -> links.forEach(link -> link.tick(System.nanoTime())));
+        keyReader.scheduleWithFixedDelay(
+                () -> keys.forEach(LinkKeys::reload),
+                RELOAD_SECONDS,
+                RELOAD_SECONDS,
+                TimeUnit.SECONDS);
+    }
+
+    private void listen(InetSocketAddress wanted, Exporter exporter) {
+        Connections connections = new Connections(limits());
+        Counters counters = context.counters().http();
+        ChannelFuture bind =
+                Ports.bind(
+                        wanted,
+                        context.loop(),
+                        it -> new HttpConnection(it, exporter, Gate.KEY_IN_BODY, connections, counters).start());
+        InetSocketAddress bound = Ports.await("The link node", "listen", wanted, bind);
+        address = bound;
+        watch = exporter.watch();
+        eachTick(() -> exporter.tick(System.nanoTime()));
+        log.info("The site {} listens for other sites at {}", context.config().name(), Ports.text(bound));
+    }
+
+    private static Connections.Limits limits() {
+        Connections.Limits usual = Connections.Limits.standard();
+        return new Connections.Limits(
+                Math.min(MAX_CONNECTIONS, usual.connections()),
+                usual.unfinished(),
+                usual.unsentBytes(),
+                usual.requestTime(),
+                usual.answerTime(),
+                Duration.ofSeconds(75)); // longer than most load balancers keep a connection
+    }
+
+    private void eachTick(Runnable task) {
+        context.loop().scheduleWithFixedDelay(task, 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    @Override
+    public Optional<InetSocketAddress> address() {
+        return Optional.ofNullable(address);
+    }
+
+    @Override
+    public SortedMap<String, Long> counters() {
+        return context.counters().snapshot();
+    }
+
+    @Override
+    public void close() {
+        if (isClosed.getAndSet(true)) {
+            return;
+        }
+        Optional.ofNullable(watch).ifPresent(Subscription::close);
+        keyReader.shutdown(); // an interrupt would look like a broken key file
+        context.loop()
+                .submit(() -> links.forEach(Link::stop))
+                .awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
+        thread.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS)
+                .awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
+        lookUps.shutdownNow();
+    }
+}

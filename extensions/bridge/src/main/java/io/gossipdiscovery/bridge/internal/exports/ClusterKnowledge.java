@@ -1,0 +1,56 @@
+package io.gossipdiscovery.bridge.internal.exports;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.bridge.internal.readiness.Startup;
+import io.gossipdiscovery.diagnostics.Diagnostics;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.NodeId;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
+/**
+ * Decides whether a node knows its cluster well enough to export it. A short list would remove the
+ * imports of the other site, but after an error that site keeps them. Not thread-safe.
+ */
+final class ClusterKnowledge {
+    private final GossipDiscovery node;
+
+    /** The id with which the node has learned its cluster, or null while it has not. */
+    private @Nullable NodeId learnedAs;
+
+    private long learnedNanos;
+
+    ClusterKnowledge(GossipDiscovery node) {
+        this.node = node;
+    }
+
+    /** Looks at the node. Unlike a bridge, it waits for its cluster without a limit. */
+    boolean isReady(long nowNanos) {
+        Diagnostics diagnostics = node.diagnostics();
+        if (!node.isRunning() || diagnostics.isIsolated() || diagnostics.failure().isPresent()) {
+            learnedAs = null;
+        } else if (!node.self().equals(learnedAs)) {
+            learnedAs = !diagnostics.isJoining() && knowsMembers() ? node.self() : null;
+            learnedNanos = nowNanos;
+        }
+        return learnedAs != null;
+    }
+
+    private boolean knowsMembers() {
+        List<Member> live = node.members().stream().filter(it -> it.status().isLive()).toList();
+        return live.stream().allMatch(Member::isVisible)
+                && (live.size() > 1 || !Startup.hasOtherSeeds(node));
+    }
+
+    /** Returns whether members may still return: this node or its seed may have been down. */
+    boolean isNew(long nowNanos) {
+        return nowNanos - learnedNanos < Startup.REUNION_NANOS;
+    }
+
+    /** Returns a number that changes each time the node learns its cluster again. */
+    long period() {
+        return learnedNanos;
+    }
+}

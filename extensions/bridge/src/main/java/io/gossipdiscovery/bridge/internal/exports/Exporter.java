@@ -1,0 +1,213 @@
+package io.gossipdiscovery.bridge.internal.exports;
+
+import io.gossipdiscovery.bridge.internal.http.Handler;
+import io.gossipdiscovery.bridge.internal.http.Refusal;
+import io.gossipdiscovery.bridge.internal.http.Request;
+import io.gossipdiscovery.bridge.internal.http.Response;
+import io.gossipdiscovery.bridge.internal.link.Answer;
+import io.gossipdiscovery.bridge.internal.link.Failure;
+import io.gossipdiscovery.bridge.internal.link.Groups;
+import io.gossipdiscovery.bridge.internal.link.LinkCipher;
+import io.gossipdiscovery.bridge.internal.link.LinkContext;
+import io.gossipdiscovery.bridge.internal.link.LinkCounters.Count;
+import io.gossipdiscovery.bridge.internal.link.LinkKeys;
+import io.gossipdiscovery.bridge.internal.link.Poll;
+import io.gossipdiscovery.model.Subscription;
+
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+
+/** Answers the polls of all other sites, at any path. Used on the event loop. */
+public final class Exporter implements Handler {
+    /** Maximum number of sessions of one link. At the limit, the one not seen lately is dropped. */
+    private static final int MAX_SESSIONS = 256;
+
+    /** Maximum number of waiting polls of one link. At the limit, the oldest gets its answer. */
+    private static final int MAX_WAITING = 32;
+
+    private final LinkContext context;
+    private final List<Peer> peers;
+    private final Exports exports;
+    private final ClusterKnowledge knowledge;
+
+    private static final class Peer {
+        final LinkKeys keys;
+        final Map<Long, Session> sessions = new LinkedHashMap<>(16, 0.75f, true);
+        final Set<Open> waiting = new LinkedHashSet<>();
+
+        Peer(LinkKeys keys) {
+            this.keys = keys;
+        }
+    }
+
+    /** What this node remembers of an importer. Any other exporter can answer without it. */
+    private static final class Session {
+        long number = Long.MIN_VALUE;
+
+        /** The {@link ClusterKnowledge#period} in which the importer got all it has from here. */
+        OptionalLong agreedIn = OptionalLong.empty();
+    }
+
+    /** A poll that has no answer yet. */
+    private record Open(Peer peer, Poll poll, long sinceNanos, CompletableFuture<Response> answer) {
+        @Override
+        public boolean equals(Object other) {
+            return this == other;
+        }
+
+        @Override
+        public int hashCode() {
+            return answer.hashCode();
+        }
+    }
+
+    public Exporter(LinkContext context, List<LinkKeys> keys) {
+        this.context = context;
+        peers = keys.stream().map(Peer::new).toList();
+        exports = new Exports(context.config().address().map(Ingress::new).orElse(null));
+        knowledge = new ClusterKnowledge(context.node());
+    }
+
+    /** Begins to answer waiting polls when the catalog changes. */
+    public Subscription watch() {
+        return context.node().watch(context.node()::catalog, any -> changed(), context.loop());
+    }
+
+    /** Follows the state of the node also while no site asks. */
+    public void tick(long nowNanos) {
+        knowledge.isReady(nowNanos);
+    }
+
+    private void changed() {
+        for (Peer peer : peers) {
+            List.copyOf(peer.waiting).forEach(open -> answer(open, false));
+        }
+    }
+
+    @Override
+    public CompletableFuture<Response> handle(Request request) {
+        if (request.method().equals("GET")) { // the health check of a load balancer
+            checkReady(System.nanoTime());
+            return CompletableFuture.completedFuture(Response.text(200, "Ready."));
+        }
+        if (!request.method().equals("POST")) {
+            throw new Refusal(405, "This port serves only GET and POST.");
+        }
+        Open open = open(request.body());
+        admit(open);
+        answer(open, !open.poll.mayWait());
+        if (!open.answer.isDone()) {
+            keep(open);
+        }
+        return open.answer;
+    }
+
+    private Open open(byte[] message) {
+        Failure failure = Failure.OTHER_KEY;
+        try {
+            LinkCipher.checkHead(message);
+            for (Peer peer : peers) {
+                LinkCipher cipher = peer.keys.ciphers().theirPolls();
+                if (cipher.knowsSecretOf(message)) {
+                    try {
+                        Poll poll = Poll.read(cipher.decrypt(message));
+                        return new Open(peer, poll, System.nanoTime(), new CompletableFuture<>());
+                    } catch (Failure.Found e) {
+                        failure = e.failure(); // a reloaded file may have another link's key
+                    }
+                }
+            }
+        } catch (Failure.Found e) {
+            failure = e.failure();
+        } catch (IllegalArgumentException e) {
+            failure = Failure.DAMAGED;
+        }
+        context.counters().add(Count.REQUESTS_DENIED);
+        throw failure.refusal();
+    }
+
+    /** Refuses a recorded poll, and one whose answer could remove instances that still run. */
+    private void admit(Open open) {
+        Map<Long, Session> sessions = open.peer.sessions;
+        Session session = sessions.computeIfAbsent(open.poll.session(), any -> new Session());
+        if (sessions.size() > MAX_SESSIONS) {
+            sessions.remove(sessions.keySet().iterator().next());
+        }
+        if (open.poll.number() <= session.number) {
+            context.counters().add(Count.REQUESTS_REPLAYED);
+            throw Failure.REPLAYED.refusal();
+        }
+        session.number = open.poll.number();
+        checkReady(open.sinceNanos);
+        OptionalLong period = OptionalLong.of(knowledge.period());
+        if (knowledge.isNew(open.sinceNanos) && !session.agreedIn.equals(period)) {
+            Groups.Hash hash = open.poll.hash();
+            if (!hash.equals(Groups.EMPTY.hash()) && !hash.equals(export(open).groups().hash())) {
+                throw Failure.NOT_READY.refusal();
+            }
+            session.agreedIn = period;
+        }
+    }
+
+    private void checkReady(long nowNanos) {
+        if (!knowledge.isReady(nowNanos)) {
+            throw Failure.NOT_READY.refusal();
+        }
+    }
+
+    private void keep(Open open) {
+        Set<Open> waiting = open.peer.waiting;
+        if (waiting.size() == MAX_WAITING) {
+            answer(waiting.iterator().next(), true);
+        }
+        waiting.add(open);
+        Future<?> timer =
+                context.loop()
+                        .schedule(() -> answer(open, true), Poll.WAIT.toNanos(), TimeUnit.NANOSECONDS);
+        open.answer.whenComplete(
+                (response, error) -> {
+                    waiting.remove(open);
+                    timer.cancel(false);
+                });
+    }
+
+    private Exports.Export export(Open open) {
+        return exports.of(context.node().catalog(), open.peer.keys.link(), open.poll.services());
+    }
+
+    /** Answers if the poll is due, or if the importer lacks something. */
+    private void answer(Open open, boolean isDue) {
+        try {
+            long now = System.nanoTime();
+            Exports.Export export = export(open); // first, so that the node's state is newer
+            checkReady(now);
+            if (knowledge.period() - open.sinceNanos > 0) {
+                throw Failure.NOT_READY.refusal(); // the node has started again meanwhile
+            }
+            if (isDue || !export.groups().hash().equals(open.poll.hash())) {
+                Answer answer =
+                        new Answer(
+                                open.poll.session(),
+                                open.poll.number(),
+                                (int) TimeUnit.NANOSECONDS.toMillis(now - open.sinceNanos),
+                                knowledge.isNew(now),
+                                export.notExported(),
+                                export.tooLarge(),
+                                export.groups().hash(),
+                                export.groups().missingIn(open.poll));
+                byte[] body = open.peer.keys.ciphers().ownAnswers().encrypt(answer.write());
+                context.counters().add(Count.REQUESTS_ANSWERED);
+                open.answer.complete(Response.ok("application/octet-stream", body));
+            }
+        } catch (RuntimeException e) {
+            open.answer.completeExceptionally(e);
+        }
+    }
+}

@@ -1,0 +1,116 @@
+package io.gossipdiscovery.bridge.internal.exports;
+
+import io.gossipdiscovery.bridge.internal.link.Groups;
+import io.gossipdiscovery.bridge.internal.link.SharedMetadata;
+import io.gossipdiscovery.bridge.sites.LinkConfig;
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.Site;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.routing.Route;
+import io.gossipdiscovery.routing.Router;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Decides what other sites get. A service is encoded once for each change, however many sites ask.
+ * Not thread-safe.
+ */
+final class Exports {
+    /** Maximum number of cached exports. At the limit, the one not used lately is dropped. */
+    private static final int MAX_CACHED = 128;
+
+    private final Router router = Router.create().withoutFailOver();
+    private final @Nullable Ingress ingress;
+    private final Map<String, Service> services = new HashMap<>();
+    private final Map<List<String>, Cached> cache = new LinkedHashMap<>(16, 0.75f, true);
+
+    /** What one poll gets. See {@link io.gossipdiscovery.bridge.internal.link.Answer}. */
+    record Export(Groups groups, List<String> notExported, List<String> tooLarge) {}
+
+    private record Service(Route route, List<Groups.Entry> entries, int bytes) {}
+
+    private record Cached(Catalog catalog, List<Route> routes, Groups groups, List<String> tooLarge) {}
+
+    Exports(@Nullable Ingress ingress) {
+        this.ingress = ingress;
+    }
+
+    Export of(Catalog catalog, LinkConfig link, List<String> wanted) {
+        List<String> allowed = new ArrayList<>();
+        List<String> notExported = new ArrayList<>();
+        for (String name : wanted.stream().distinct().toList()) {
+            (link.exports().contains(name) && !hasSite(name, catalog) ? allowed : notExported)
+                    .add(name);
+        }
+        Cached cached = cache.get(allowed);
+        if (cached == null || cached.catalog != catalog) {
+            List<Route> routes = allowed.stream().map(it -> router.route(catalog, it, 0)).toList();
+            cached =
+                    cached != null && cached.routes.equals(routes)
+                            ? new Cached(catalog, routes, cached.groups, cached.tooLarge)
+                            : build(catalog, allowed, routes);
+            cache.put(allowed, cached);
+            if (cache.size() > MAX_CACHED) {
+                cache.remove(cache.keySet().iterator().next());
+            }
+        }
+        return new Export(cached.groups, notExported, cached.tooLarge);
+    }
+
+    /** Another link node may know a site that the settings of this one lack. */
+    private static boolean hasSite(String service, Catalog catalog) {
+        return Site.siteOf(service)
+                .filter(site -> catalog.sites().stream().anyMatch(it -> it.name().equals(site)))
+                .isPresent();
+    }
+
+    private Cached build(Catalog catalog, List<String> names, List<Route> routes) {
+        List<Groups.Entry> entries = new ArrayList<>();
+        List<String> tooLarge = new ArrayList<>();
+        int bytes = 0;
+        for (int i = 0; i < names.size(); i++) {
+            Service service = services.get(names.get(i));
+            if (service == null || service.route != routes.get(i)) {
+                service = encode(routes.get(i));
+                services.put(names.get(i), service);
+            }
+            if (entries.size() + service.entries.size() > Groups.MAX_INSTANCES
+                    || bytes + service.bytes > Groups.MAX_BYTES) {
+                tooLarge.add(names.get(i));
+            } else {
+                entries.addAll(service.entries);
+                bytes += service.bytes;
+            }
+        }
+        return new Cached(catalog, routes, Groups.of(entries), tooLarge);
+    }
+
+    private Service encode(Route route) {
+        InstanceStatus status = route.isFallback() ? InstanceStatus.DRAINING : InstanceStatus.UP;
+        List<Groups.Entry> entries =
+                instances(route.entries())
+                        .sorted(Comparator.comparing(Instance::id))
+                        .map(it -> new Groups.Entry(it.withStatus(status)))
+                        .toList();
+        return new Service(route, entries, entries.stream().mapToInt(Groups.Entry::size).sum());
+    }
+
+    private Stream<Instance> instances(List<CatalogEntry> entries) {
+        if (ingress != null && !entries.isEmpty()) {
+            return Stream.of(ingress.of(entries));
+        }
+        return entries.stream()
+                .map(CatalogEntry::instance)
+                .map(it -> it.withMetadata(SharedMetadata.of(it.metadata())));
+    }
+}

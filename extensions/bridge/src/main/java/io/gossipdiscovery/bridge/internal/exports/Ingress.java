@@ -1,0 +1,97 @@
+package io.gossipdiscovery.bridge.internal.exports;
+
+import io.gossipdiscovery.bridge.BridgeSettingException;
+import io.gossipdiscovery.bridge.internal.link.SharedMetadata;
+import io.gossipdiscovery.bridge.internal.registry.Field;
+import io.gossipdiscovery.bridge.internal.registry.Registration;
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.Site;
+import io.gossipdiscovery.model.Instance;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Makes the one entry that stands for all instances of a service. Immutable. */
+public final class Ingress {
+    private static final Pattern ADDRESS =
+            Pattern.compile("(https?)://(?:\\[([^]]+)]|([^:/]+))(?::([1-9]\\d{0,4}))?/?");
+    private static final String SCHEME = "scheme";
+
+    private final boolean isSecure;
+    private final String host;
+    private final int port;
+
+    /** Reads the setting {@code address}, or throws a {@link BridgeSettingException}. */
+    public Ingress(String pattern) {
+        Matcher parts = ADDRESS.matcher(pattern);
+        if (!parts.matches()) {
+            throw wrong("is wrong");
+        }
+        isSecure = parts.group(1).equals("https");
+        host = parts.group(2) != null ? parts.group(2) : parts.group(3);
+        port = parts.group(4) != null ? Integer.parseInt(parts.group(4)) : isSecure ? 443 : 80;
+    }
+
+    /** Throws a {@link BridgeSettingException} unless a service gets a valid address. */
+    public void check(String service) {
+        try {
+            bare(service);
+        } catch (IllegalArgumentException e) {
+            throw wrong("gives no valid host and port");
+        }
+    }
+
+    private static BridgeSettingException wrong(String problem) {
+        return new BridgeSettingException(
+                "{address} %s. Write one such as https://{service}.eu.example.com, with or without a port, and without a path."
+                        .formatted(problem));
+    }
+
+    private Instance bare(String service) {
+        String name = host.replace("{service}", service.toLowerCase(Locale.ROOT));
+        return Instance.of(service, "ingress", name, port).withSecure(isSecure);
+    }
+
+    /** Returns the entry for some instances, with the facts on which all of them agree. */
+    Instance of(List<CatalogEntry> entries) {
+        List<Instance> all = entries.stream().map(CatalogEntry::instance).toList();
+        Instance first = all.get(0);
+        Map<String, String> metadata = SharedMetadata.of(first.metadata());
+        all.forEach(it -> metadata.entrySet().retainAll(it.metadata().entrySet()));
+        List<String> hosts = entries.stream().flatMap(Ingress::hosts).distinct().toList();
+        metadata.values().removeIf(value -> hosts.stream().anyMatch(value::contains));
+        metadata.remove(SharedMetadata.GRPC_PORT);
+        metadata.remove(SCHEME);
+        metadata.replace("secure", String.valueOf(isSecure)); // Spring Cloud Consul reads it
+        if (all.stream().allMatch(it -> it.metadata().containsKey(SharedMetadata.GRPC_PORT))) {
+            metadata.put(SharedMetadata.GRPC_PORT, String.valueOf(port));
+        }
+        if (all.stream().allMatch(it -> it.metadata().getOrDefault(SCHEME, "").matches("grpcs?"))) {
+            metadata.put(SCHEME, isSecure ? "grpcs" : "grpc");
+        }
+        metadata.put(Site.INSTANCES, String.valueOf(all.size()));
+        boolean hasOneVersion = all.stream().allMatch(it -> it.version().equals(first.version()));
+        Instance ingress = bare(first.service()).withVersion(hasOneVersion ? first.version() : "");
+        try {
+            return ingress.withMetadata(metadata);
+        } catch (IllegalArgumentException e) { // the metadata was at its limit already
+            metadata.keySet().retainAll(List.of(Site.INSTANCES, SCHEME, SharedMetadata.GRPC_PORT));
+            return ingress.withMetadata(metadata);
+        }
+    }
+
+    /** Returns the addresses that must not leave the site. */
+    private static Stream<String> hosts(CatalogEntry entry) {
+        Instance instance = entry.instance();
+        return Stream.of(
+                        instance.host(),
+                        entry.node().address().host(),
+                        instance.metadata().getOrDefault(Instance.MANAGEMENT_ADDRESS, ""),
+                        Registration.unpack(instance).get(Field.IP))
+                .filter(it -> !it.isEmpty());
+    }
+}

@@ -1,0 +1,203 @@
+package io.gossipdiscovery.bridge.internal.imports;
+
+import io.gossipdiscovery.bridge.internal.link.Answer;
+import io.gossipdiscovery.bridge.internal.link.Failure;
+import io.gossipdiscovery.bridge.internal.link.Groups;
+import io.gossipdiscovery.bridge.internal.link.LinkContext;
+import io.gossipdiscovery.bridge.internal.link.LinkKeys;
+import io.gossipdiscovery.bridge.sites.LinkConfig;
+import io.gossipdiscovery.model.SiteLink;
+import io.gossipdiscovery.model.SiteLink.State;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+import javax.net.ssl.SSLException;
+
+/** Runs the link to one site, and announces its state. Used on the event loop. */
+public final class Link {
+    private static final Logger log = LoggerFactory.getLogger(Link.class);
+
+    /**
+     * The next poll waits this long for each import that an answer has changed, up to the second
+     * value. That limits the gossip which another site can cause here.
+     */
+    private static final Duration PAUSE_PER_CHANGE = Duration.ofNanos(500_000);
+
+    private static final int MAX_PAUSED_CHANGES = 2000;
+
+    /** Time after which an unchanged record is announced again, in case it was replaced. */
+    private static final long ANNOUNCE_NANOS = Duration.ofSeconds(1).toNanos();
+
+    private final LinkContext context;
+    private final LinkConfig config;
+    private final Imports imports;
+    private final Poller poller;
+
+    /** Null until the first poll. */
+    private @Nullable LinkState state;
+
+    private SiteLink report;
+    private long announcedNanos;
+    private boolean hasFailed;
+
+    private Link(
+            LinkContext context,
+            LinkKeys keys,
+            Room room,
+            LocalAddresses addresses,
+            @Nullable SslContext tls) {
+        this.context = context;
+        config = keys.link();
+        List<String> wanted = ImportCheck.wanted(config);
+        imports = new Imports(context, config, room, addresses);
+        poller = new Poller(context, keys, wanted, tls, new Results());
+        report =
+                new SiteLink(
+                        context.config().name(),
+                        config.site(),
+                        context.config().links().indexOf(config),
+                        wanted.isEmpty() ? State.EXPORT_ONLY : State.CONNECTING,
+                        Instant.now(),
+                        Duration.ZERO,
+                        "");
+    }
+
+    /** Creates the links of a node, which share its room. They begin with the first tick. */
+    public static List<Link> of(LinkContext context, List<LinkKeys> keys) {
+        Room room = new Room(keys.stream().map(it -> it.link().site()).toList());
+        LocalAddresses addresses = new LocalAddresses(context.node());
+        boolean needsTls =
+                keys.stream()
+                        .flatMap(it -> it.link().urls().stream())
+                        .anyMatch(url -> url.getScheme().equals("https"));
+        SslContext tls = needsTls ? tls() : null;
+        return keys.stream().map(it -> new Link(context, it, room, addresses, tls)).toList();
+    }
+
+    private static SslContext tls() {
+        try {
+            return SslContextBuilder.forClient().sslProvider(SslProvider.JDK).build();
+        } catch (SSLException e) {
+            throw new IllegalStateException("Cannot read the trust store of this JVM", e);
+        }
+    }
+
+    /** Announces the record. Throws if the node is closed or has no room. */
+    public void announce() {
+        context.node().held().announce(report);
+        announcedNanos = System.nanoTime();
+    }
+
+    /** Lets the time pass. The polls begin when the node knows the addresses of its own site. */
+    public void tick(long nowNanos) {
+        guarded(
+                () -> {
+                    if (state != null) {
+                        poller.tick(nowNanos);
+                        state.tick(nowNanos);
+                        publish(state);
+                    } else if (report.state() == State.CONNECTING
+                            && !context.node().diagnostics().isJoining()) {
+                        state = new LinkState(report.home(), config.site(), nowNanos);
+                        poller.start();
+                    }
+                    if (nowNanos - announcedNanos > ANNOUNCE_NANOS) {
+                        announce();
+                    }
+                });
+    }
+
+    /** Stops the polls, and keeps the imports. */
+    public void stop() {
+        poller.stop();
+        state = null;
+        guarded(() -> report(State.SILENT, Duration.ZERO, "link node has stopped"));
+    }
+
+    private final class Results implements Poller.Listener {
+        private int changes;
+
+        @Override
+        public Duration answered(Answer answer, Groups groups, Duration roundTrip) {
+            LinkState current = state;
+            changes = MAX_PAUSED_CHANGES;
+            if (current != null) {
+                guarded(
+                        () -> {
+                            boolean isFirst = current.state() != State.LINKED;
+                            changes = imports.apply(answer, groups, isFirst, System.nanoTime());
+                            current.answered(System.nanoTime(), roundTrip, imports.problem(answer));
+                            publish(current);
+                        });
+            }
+            return PAUSE_PER_CHANGE.multipliedBy(Math.min(changes, MAX_PAUSED_CHANGES));
+        }
+
+        @Override
+        public void failed(Failure failure) {
+            if (state != null) {
+                state.failed(System.nanoTime(), failure);
+            }
+        }
+    }
+
+    private void publish(LinkState current) {
+        if (current.state() == State.LOST && report.state() != State.LOST) {
+            imports.release();
+            poller.forget();
+        }
+        report(current.state(), current.roundTrip(), current.problem());
+    }
+
+    private void report(State next, Duration roundTrip, String problem) {
+        SiteLink old = report;
+        Instant since = next == old.state() ? old.since() : Instant.now();
+        report = new SiteLink(old.home(), old.site(), old.order(), next, since, roundTrip, problem);
+        if (next != old.state() || !report.problem().equals(old.problem())) {
+            log(next, problem);
+        }
+        if (!report.equals(old)) {
+            announce();
+        }
+    }
+
+    private void log(State next, String problem) {
+        String effect =
+                switch (next) {
+                    case LINKED -> "works";
+                    case SILENT -> "is silent, and this node keeps its imports";
+                    case LOST -> "is lost, and this node has removed its imports";
+                    default -> "does not work yet, and this node tries again";
+                };
+        if (problem.isEmpty()) {
+            log.info("The link to {} {}", config.site(), effect);
+        } else if (state == null) {
+            log.info("The link to {} has stopped", config.site());
+        } else {
+            log.warn("The link to {} {}. Problem: {}", config.site(), effect, problem);
+        }
+    }
+
+    /** Keeps the timers alive. A link that cannot apply answers becomes silent. */
+    private void guarded(Runnable step) {
+        try {
+            step.run();
+        } catch (IllegalStateException e) {
+            log.debug("The link to {} has no running node", config.site(), e);
+        } catch (RuntimeException | OutOfMemoryError e) {
+            if (!hasFailed) {
+                log.error("The link to {} has failed, and tries again", config.site(), e);
+            }
+            hasFailed = true;
+        }
+    }
+}

@@ -1,0 +1,259 @@
+package io.gossipdiscovery.bridge.internal.imports;
+
+import io.gossipdiscovery.bridge.internal.imports.Targets.Target;
+import io.gossipdiscovery.bridge.internal.link.Answer;
+import io.gossipdiscovery.bridge.internal.link.Failure;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.ConnectTimeoutException;
+import io.netty.channel.EventLoop;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.codec.PrematureChannelClosureException;
+import io.netty.handler.codec.http.DefaultFullHttpRequest;
+import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.HttpClientCodec;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.ByteArrayOutputStream;
+import java.net.ConnectException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
+
+/**
+ * One connection to an exporter, with one request at a time. It follows no redirect and uses no
+ * proxy. Used on the event loop.
+ */
+final class LinkConnection extends SimpleChannelInboundHandler<HttpObject> {
+    /** Time without progress after which a request fails. */
+    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    /** Bytes of an answer that count as progress. */
+    private static final int PROGRESS_BYTES = 8 * 1024;
+
+    /** Gets the result of a request, at most once. */
+    interface Listener {
+        /** Gets any complete answer, and the time from the request to its first bytes. */
+        void answered(int status, byte[] body, Duration time);
+
+        void failed(Failure failure);
+
+        /** Reports that a large answer is arriving. */
+        void progressed();
+    }
+
+    private final Target target;
+    private @Nullable Channel channel;
+    private boolean isReady;
+
+    private @Nullable Listener listener;
+    private byte[] request = new byte[0];
+    private @Nullable HttpResponse head;
+    private ByteArrayOutputStream body = new ByteArrayOutputStream(0);
+    private long sentNanos;
+    private long headNanos;
+    private long progressNanos;
+
+    LinkConnection(Target target) {
+        this.target = target;
+    }
+
+    Target target() {
+        return target;
+    }
+
+    /** Returns whether the connection can carry a request now. */
+    boolean isReady() {
+        return isReady && channel != null && channel.isActive();
+    }
+
+    /** Sends a request, at once or after {@link #connect}. */
+    void send(byte[] message, Listener next) {
+        listener = next;
+        request = message;
+        progressNanos = System.nanoTime();
+        if (isReady()) {
+            write();
+        }
+    }
+
+    void connect(EventLoop loop, @Nullable SslContext tls) {
+        ChannelFuture connecting =
+                new Bootstrap()
+                        .group(loop)
+                        .channel(NioSocketChannel.class)
+                        .option(ChannelOption.TCP_NODELAY, true)
+                        .handler(
+                                new ChannelInitializer<>() {
+                                    @Override
+                                    protected void initChannel(Channel created) {
+                                        if (target.isSecure() && tls != null) {
+                                            created.pipeline().addLast(tlsHandler(tls, created));
+                                        }
+                                        created.pipeline()
+                                                .addLast(new HttpClientCodec(), LinkConnection.this);
+                                    }
+                                })
+                        .connect(target.address());
+        // Without a file descriptor there is no channel, and its future has no event loop.
+        channel = connecting.channel().isRegistered() ? connecting.channel() : null;
+        if (connecting.isDone()) {
+            connected(connecting);
+        } else {
+            connecting.addListener(done -> connected(connecting));
+        }
+    }
+
+    private SslHandler tlsHandler(SslContext tls, Channel created) {
+        SslHandler handler =
+                tls.newHandler(created.alloc(), target.host(), target.address().getPort());
+        SSLParameters parameters = handler.engine().getSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm("HTTPS"); // Netty 4.1 leaves it off
+        handler.engine().setSSLParameters(parameters);
+        return handler;
+    }
+
+    private void connected(ChannelFuture result) {
+        if (result.cause() instanceof ConnectTimeoutException) {
+            fail(Failure.TIMEOUT);
+        } else if (!result.isSuccess()) {
+            fail(result.cause() instanceof ConnectException ? Failure.REFUSED : Failure.UNREACHABLE);
+        } else if (!target.isSecure()) {
+            write();
+        }
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (event instanceof SslHandshakeCompletionEvent handshake) {
+            if (handshake.isSuccess()) {
+                write();
+            } else {
+                fail(handshake.cause() instanceof SSLException ? Failure.TLS : Failure.CLOSED);
+            }
+        }
+    }
+
+    private void write() {
+        if (channel == null || listener == null) {
+            return;
+        }
+        URI url = URI.create(target.url().toASCIIString());
+        FullHttpRequest post =
+                new DefaultFullHttpRequest(
+                        HttpVersion.HTTP_1_1,
+                        HttpMethod.POST,
+                        url.getRawPath().isEmpty() ? "/" : url.getRawPath(),
+                        Unpooled.wrappedBuffer(request));
+        post.headers()
+                .set("Host", url.getRawAuthority())
+                .set("Content-Type", "application/octet-stream")
+                .set("Content-Length", request.length);
+        isReady = false;
+        sentNanos = System.nanoTime();
+        progressNanos = sentNanos;
+        channel.writeAndFlush(post).addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
+    }
+
+    /** Ends a request that makes no progress. Returns whether it has. */
+    boolean checkTimeout(long nowNanos) {
+        boolean isLate = listener != null && nowNanos - progressNanos > TIMEOUT_NANOS;
+        if (isLate) {
+            fail(Failure.TIMEOUT);
+        }
+        return isLate;
+    }
+
+    @Override
+    protected void channelRead0(ChannelHandlerContext context, HttpObject part) {
+        long now = System.nanoTime();
+        Listener current = listener;
+        // An answer that has waited through a pause of this node is outdated.
+        if (current == null || checkTimeout(now)) {
+            close();
+            return;
+        }
+        if (part.decoderResult().isFailure()) {
+            boolean isCut = part.decoderResult().cause() instanceof PrematureChannelClosureException;
+            fail(isCut ? Failure.CLOSED : Failure.NO_LINK_PORT);
+            return;
+        }
+        if (part instanceof HttpResponse response) {
+            head = response;
+            headNanos = now;
+        }
+        if (part instanceof HttpContent content) {
+            int before = body.size();
+            if (before + content.content().readableBytes() > Answer.MAX_BYTES) {
+                fail(Failure.NO_LINK_PORT);
+                return;
+            }
+            body.writeBytes(ByteBufUtil.getBytes(content.content()));
+            if (body.size() / PROGRESS_BYTES > before / PROGRESS_BYTES) {
+                progressNanos = now;
+                current.progressed();
+            }
+        }
+        if (part instanceof LastHttpContent && head != null) {
+            complete(current, head);
+        }
+    }
+
+    private void complete(Listener current, HttpResponse response) {
+        byte[] bytes = body.toByteArray();
+        listener = null;
+        head = null;
+        body = new ByteArrayOutputStream(0);
+        isReady = HttpUtil.isKeepAlive(response);
+        current.answered(response.status().code(), bytes, Duration.ofNanos(headNanos - sentNanos));
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+        fail(Failure.CLOSED);
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        fail(cause.getCause() instanceof SSLException ? Failure.TLS : Failure.CLOSED);
+    }
+
+    private void fail(Failure failure) {
+        Listener current = listener;
+        close();
+        if (current != null) {
+            current.failed(failure);
+        }
+    }
+
+    /** Closes the connection. Its listener hears nothing more. */
+    void close() {
+        listener = null;
+        isReady = false;
+        if (channel != null) {
+            channel.close();
+        }
+    }
+}

@@ -1,0 +1,146 @@
+package io.gossipdiscovery.bridge.internal.imports;
+
+import io.gossipdiscovery.bridge.internal.link.Failure;
+import io.gossipdiscovery.model.SiteLink.State;
+
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.Map;
+
+/**
+ * Decides what a link node says about a link. Each change is gossip and a line in the log, so the
+ * problem and the round trip change rarely. Has no clock, and is not thread-safe.
+ */
+final class LinkState {
+    /** Time without an answer after which a site is silent. All nodes know that within 3 s. */
+    static final Duration SILENT_AFTER = Duration.ofMillis(2700);
+
+    /** Time without an answer after which the imports are removed. */
+    static final Duration LOST_AFTER = Duration.ofMinutes(5);
+
+    /** Maximum time that counts between two ticks. The rest was a pause of this node. */
+    private static final long MAX_TICK_NANOS = Duration.ofMillis(500).toNanos();
+
+    /** Time for which a failure explains the silence. */
+    private static final long FAILURE_NANOS = Duration.ofSeconds(4).toNanos();
+
+    /** The time between two changes of the problem doubles from the first to the second value. */
+    private static final long MIN_GAP_NANOS = Duration.ofMillis(250).toNanos();
+
+    private static final long MAX_GAP_NANOS = Duration.ofMinutes(1).toNanos();
+
+    /** The round trip is the shortest of this many answers. */
+    private static final int SAMPLES = 5;
+
+    private final String home;
+    private final String site;
+    private final Map<Failure, Long> failedNanos = new EnumMap<>(Failure.class);
+
+    private State state = State.CONNECTING;
+    private long tickNanos;
+    private long silenceNanos;
+
+    private String importProblem = "";
+    private String problem = "";
+    private long problemNanos;
+    private long problemGapNanos;
+
+    private long roundTripMillis;
+    private long nextRoundTripNanos;
+    private long shortestMillis = Long.MAX_VALUE;
+    private int samples;
+
+    LinkState(String home, String site, long nowNanos) {
+        this.home = home;
+        this.site = site;
+        tickNanos = nowNanos;
+        problemNanos = nowNanos;
+        nextRoundTripNanos = nowNanos;
+    }
+
+    /** Lets the time pass. Call it several times a second. */
+    void tick(long nowNanos) {
+        silenceNanos += Math.min(nowNanos - tickNanos, MAX_TICK_NANOS);
+        tickNanos = nowNanos;
+        if (silenceNanos >= LOST_AFTER.toNanos()) {
+            update(State.LOST, nowNanos);
+        } else {
+            update(silenceNanos >= SILENT_AFTER.toNanos() ? State.SILENT : state, nowNanos);
+        }
+    }
+
+    /**
+     * Records a valid answer, whose instances the node holds now.
+     *
+     * @param importProblem what is wrong with single services, or an empty text
+     */
+    void answered(long nowNanos, Duration roundTrip, String importProblem) {
+        this.importProblem = importProblem;
+        tickNanos = nowNanos;
+        silenceNanos = 0;
+        failedNanos.clear();
+        measure(nowNanos, Math.max(1, roundTrip.toMillis()));
+        update(State.LINKED, nowNanos);
+    }
+
+    /** Records a failed poll. Anybody on the way can cause one, so it never changes the state. */
+    void failed(long nowNanos, Failure failure) {
+        failedNanos.put(failure, nowNanos);
+    }
+
+    private void update(State next, long nowNanos) {
+        if (next != state) {
+            state = next;
+            problem = currentProblem(nowNanos);
+            problemGapNanos = 0;
+            return;
+        }
+        String current = currentProblem(nowNanos);
+        long age = nowNanos - problemNanos;
+        if (!current.equals(problem) && age >= problemGapNanos) {
+            problem = current;
+            problemNanos = nowNanos;
+            problemGapNanos =
+                    age > 2 * problemGapNanos + MAX_GAP_NANOS
+                            ? MIN_GAP_NANOS
+                            : Math.min(MAX_GAP_NANOS, Math.max(MIN_GAP_NANOS, 2 * problemGapNanos));
+        }
+    }
+
+    private String currentProblem(long nowNanos) {
+        if (state == State.LINKED) {
+            return importProblem;
+        }
+        failedNanos.values().removeIf(at -> nowNanos - at > FAILURE_NANOS);
+        if (failedNanos.isEmpty()) {
+            return state == State.CONNECTING ? "" : Failure.TIMEOUT.words(site, home);
+        }
+        return failedNanos.keySet().iterator().next().words(site, home);
+    }
+
+    private void measure(long nowNanos, long millis) {
+        roundTripMillis = roundTripMillis == 0 ? millis : roundTripMillis;
+        shortestMillis = Math.min(shortestMillis, millis);
+        if (++samples == SAMPLES) {
+            long change = Math.abs(shortestMillis - roundTripMillis);
+            if (change > Math.max(5, shortestMillis / 5) && nowNanos - nextRoundTripNanos >= 0) {
+                roundTripMillis = shortestMillis;
+                nextRoundTripNanos = nowNanos + MAX_GAP_NANOS;
+            }
+            shortestMillis = Long.MAX_VALUE;
+            samples = 0;
+        }
+    }
+
+    State state() {
+        return state;
+    }
+
+    String problem() {
+        return problem;
+    }
+
+    Duration roundTrip() {
+        return Duration.ofMillis(roundTripMillis);
+    }
+}

@@ -1,0 +1,116 @@
+package io.gossipdiscovery.bridge.internal.imports;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.bridge.internal.link.SharedMetadata;
+import io.gossipdiscovery.catalog.Site;
+import io.gossipdiscovery.model.HeldInstance;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.Member;
+import io.netty.util.NetUtil;
+
+import java.net.InetAddress;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Knows the addresses that lead into this site, so no import may have them. Not thread-safe. */
+final class LocalAddresses {
+    private final GossipDiscovery node;
+    private List<Member> members = List.of();
+    private Set<String> sites = Set.of();
+    private Map<Member, Set<String>> byMember = new IdentityHashMap<>();
+    private Set<String> all = Set.of();
+
+    LocalAddresses(GossipDiscovery node) {
+        this.node = node;
+    }
+
+    /** Returns host and port of each live member and instance. The set is new after a change. */
+    Set<String> all() {
+        List<Member> current = node.members();
+        Set<String> known =
+                node.catalog().sites().stream().map(Site::name).collect(Collectors.toSet());
+        if (current != members || !known.equals(sites)) {
+            Map<Member, Set<String>> earlier = known.equals(sites) ? byMember : Map.of();
+            members = current;
+            sites = known;
+            byMember = new IdentityHashMap<>();
+            Set<String> next = new HashSet<>();
+            for (Member member : current) {
+                Set<String> its = earlier.get(member);
+                its = its == null ? of(member) : its;
+                byMember.put(member, its);
+                next.addAll(its);
+            }
+            all = next.equals(all) ? all : next;
+        }
+        return all;
+    }
+
+    private Set<String> of(Member member) {
+        Set<String> addresses = new HashSet<>();
+        if (member.status().isLive()) {
+            addresses.add(normal(member.id().address().host()) + " " + member.id().address().port());
+            member.instances().forEach(it -> addresses.addAll(of(it)));
+            member.held().stream()
+                    .filter(it -> !it.isWithdrawn() && !it.isLink() && !isImport(member, it))
+                    .forEach(it -> addresses.addAll(of(it.instance())));
+        }
+        return addresses;
+    }
+
+    /** The record of a link may be in the members a moment before it is in the catalog. */
+    private boolean isImport(Member member, HeldInstance held) {
+        return Site.siteOf(held.instance().service())
+                .filter(site -> sites.contains(site) || member.held().stream().anyMatch(HeldInstance::isLink))
+                .isPresent();
+    }
+
+    /** Returns each host and port at which an instance gets connections. */
+    static List<String> of(Instance instance) {
+        Map<String, String> metadata = instance.metadata();
+        String host = normal(instance.host());
+        String port = String.valueOf(instance.port());
+        return List.of(
+                host + " " + port,
+                host + " " + number(metadata.getOrDefault(SharedMetadata.GRPC_PORT, port)),
+                normal(metadata.getOrDefault(Instance.MANAGEMENT_ADDRESS, host))
+                        + " "
+                        + metadata.getOrDefault("management.port", port));
+    }
+
+    private static String number(String text) {
+        try {
+            return String.valueOf(Integer.parseInt(text.strip()));
+        } catch (NumberFormatException e) {
+            return text;
+        }
+    }
+
+    /** Returns whether a host means another machine for each caller, or none. Does no look-up. */
+    static boolean isRelative(String host) {
+        String name = normal(host);
+        InetAddress address = NetUtil.createInetAddressFromIpAddressString(name);
+        if (address == null) {
+            return name.matches("(.*\\.)?localhost|localhost\\.localdomain|ip6-(localhost|loopback)");
+        }
+        return address.isLoopbackAddress()
+                || address.isLinkLocalAddress()
+                || address.isAnyLocalAddress()
+                || address.isMulticastAddress();
+    }
+
+    /** Gives the spellings of a host one form. An IPv4 address inside IPv6 becomes IPv4. */
+    private static String normal(String host) {
+        InetAddress address = NetUtil.createInetAddressFromIpAddressString(host);
+        if (address != null) {
+            return address.getHostAddress();
+        }
+        String name = host.toLowerCase(Locale.ROOT);
+        return name.endsWith(".") ? name.substring(0, name.length() - 1) : name;
+    }
+}

@@ -1,0 +1,266 @@
+package io.gossipdiscovery.bridge.internal.imports;
+
+import io.gossipdiscovery.bridge.internal.imports.Targets.Target;
+import io.gossipdiscovery.bridge.internal.link.Answer;
+import io.gossipdiscovery.bridge.internal.link.Failure;
+import io.gossipdiscovery.bridge.internal.link.Groups;
+import io.gossipdiscovery.bridge.internal.link.LinkCipher;
+import io.gossipdiscovery.bridge.internal.link.LinkContext;
+import io.gossipdiscovery.bridge.internal.link.LinkCounters.Count;
+import io.gossipdiscovery.bridge.internal.link.LinkKeys;
+import io.gossipdiscovery.bridge.internal.link.Poll;
+import io.netty.handler.ssl.SslContext;
+
+import org.jspecify.annotations.Nullable;
+
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Polls one site, and keeps the groups that it has sent. Used on the event loop.
+ *
+ * <p>If a poll fails or is late, the next one goes to the next address on a new connection. A late
+ * poll stays open, and the first valid answer ends all others. So neither a dead connection nor
+ * TCP's growing wait between two SYNs delays the link.
+ */
+final class Poller {
+    /** Time after which a poll is late, in addition to the exporter's wait and two round trips. */
+    private static final long LATE_MILLIS = 250;
+
+    /** Minimum time between two connections to one address, while no poll succeeds. */
+    private static final long RETRY_MILLIS = 500;
+
+    /** Minimum time between the starts of two polls, and between two looks for an address. */
+    private static final long MIN_GAP_MILLIS = 20;
+
+    /** Maximum number of open polls. At the limit, the oldest is closed. */
+    private static final int MAX_OPEN = 16;
+
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    /** Gets the results. */
+    interface Listener {
+        /** Gets a valid answer and all groups. Returns the time to wait before the next poll. */
+        Duration answered(Answer answer, Groups groups, Duration roundTrip);
+
+        void failed(Failure failure);
+    }
+
+    private final LinkContext context;
+    private final LinkKeys keys;
+    private final List<String> services;
+    private final @Nullable SslContext tls;
+    private final Listener listener;
+    private final Targets targets;
+    private final long session = RANDOM.nextLong();
+    private final List<LinkConnection> open = new ArrayList<>();
+
+    /** When each address was tried since the last valid answer. */
+    private final Map<Target, Long> triedMillis = new HashMap<>();
+
+    private Groups groups = Groups.EMPTY;
+    private long number;
+    private long roundTripMillis;
+    private @Nullable Target last;
+    private @Nullable Future<?> timer;
+
+    /** The connection of the last valid answer, until the next poll. */
+    private @Nullable LinkConnection kept;
+
+    Poller(
+            LinkContext context,
+            LinkKeys keys,
+            List<String> services,
+            @Nullable SslContext tls,
+            Listener listener) {
+        this.context = context;
+        this.keys = keys;
+        this.services = services;
+        this.tls = tls;
+        this.listener = listener;
+        targets = new Targets(context, keys.link().urls());
+    }
+
+    void start() {
+        pollNextAddress();
+    }
+
+    void tick(long nowNanos) {
+        List.copyOf(open).forEach(it -> it.checkTimeout(nowNanos));
+    }
+
+    /** Forgets the groups, so that the next answer has all of them. */
+    void forget() {
+        groups = Groups.EMPTY;
+    }
+
+    void stop() {
+        closeOpen();
+        if (timer != null) {
+            timer.cancel(false);
+        }
+        if (kept != null) {
+            kept.close();
+        }
+    }
+
+    private void closeOpen() {
+        open.forEach(LinkConnection::close);
+        open.clear();
+    }
+
+    /** Replaces the one timer. */
+    private void after(long millis, Runnable task) {
+        if (timer != null) {
+            timer.cancel(false);
+        }
+        timer = context.loop().schedule(task, millis, TimeUnit.MILLISECONDS);
+    }
+
+    private static long nowMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+
+    private void pollNextAddress() {
+        List<Target> all = targets.all(System.nanoTime());
+        triedMillis.keySet().retainAll(all);
+        if (targets.hasUnknownHost()) {
+            listener.failed(Failure.UNKNOWN_HOST);
+        }
+        if (all.isEmpty()) {
+            after(targets.hasUnknownHost() ? RETRY_MILLIS : MIN_GAP_MILLIS, this::pollNextAddress);
+            return;
+        }
+        Target target = all.get(last == null ? 0 : (all.indexOf(last) + 1) % all.size());
+        long now = nowMillis();
+        long wait = triedMillis.getOrDefault(target, now - RETRY_MILLIS) + RETRY_MILLIS - now;
+        if (wait > 0) {
+            after(wait, this::pollNextAddress);
+        } else {
+            triedMillis.put(target, now);
+            poll(new LinkConnection(target), false);
+        }
+    }
+
+    private void pollAgain(LinkConnection connection, boolean mayWait) {
+        kept = null;
+        targets.all(System.nanoTime()); // keeps the addresses for a failure up to date
+        if (connection.isReady()) {
+            poll(connection, mayWait);
+        } else {
+            connection.close();
+            poll(new LinkConnection(connection.target()), mayWait);
+        }
+    }
+
+    private void poll(LinkConnection connection, boolean mayWait) {
+        long wait = mayWait ? Poll.WAIT.toMillis() + 2 * roundTripMillis : 0;
+        after(wait + LATE_MILLIS, this::pollNextAddress);
+        if (open.size() == MAX_OPEN) {
+            open.remove(0).close();
+        }
+        open.add(connection);
+        last = connection.target();
+        Poll poll =
+                new Poll(
+                        context.config().name(),
+                        keys.link().site(),
+                        session,
+                        ++number,
+                        mayWait,
+                        services,
+                        groups.hash(),
+                        groups.shortHashes());
+        boolean isNew = !connection.isReady();
+        connection.send(
+                keys.ciphers().ownPolls().encrypt(poll.write()),
+                new Attempt(connection, poll, groups));
+        if (isNew) {
+            connection.connect(context.loop(), tls);
+        }
+    }
+
+    /** One poll, and the groups that it names. */
+    private final class Attempt implements LinkConnection.Listener {
+        private final LinkConnection connection;
+        private final Poll poll;
+        private final Groups base;
+        private final long startMillis = nowMillis();
+
+        Attempt(LinkConnection connection, Poll poll, Groups base) {
+            this.connection = connection;
+            this.poll = poll;
+            this.base = base;
+        }
+
+        @Override
+        public void progressed() {
+            after(RETRY_MILLIS, Poller.this::pollNextAddress);
+        }
+
+        @Override
+        public void failed(Failure failure) {
+            boolean isNewest = poll.number() == number;
+            open.remove(connection);
+            connection.close();
+            context.counters().add(Count.POLLS_FAILED);
+            listener.failed(failure);
+            if (isNewest) {
+                after(0, Poller.this::pollNextAddress);
+            }
+        }
+
+        @Override
+        public void answered(int status, byte[] body, Duration time) {
+            if (status != 200 || !LinkCipher.isMessage(body)) {
+                failed(Failure.of(status, body));
+                return;
+            }
+            try {
+                accept(read(body), time);
+            } catch (Failure.Found e) {
+                context.counters().add(Count.ANSWERS_INVALID);
+                failed(e.failure());
+            }
+        }
+
+        /** Checks an answer, and takes its groups. */
+        private Answer read(byte[] body) throws Failure.Found {
+            try {
+                Answer answer = Answer.read(keys.ciphers().theirAnswers().decrypt(body));
+                if (answer.session() != session || answer.number() != poll.number()) {
+                    throw new Failure.Found(Failure.REPLAYED);
+                }
+                // If a short hash has hidden a change, the next answer has all groups.
+                groups = base.with(answer.groups());
+                if (!groups.hash().equals(answer.hash())) {
+                    throw new Failure.Found(Failure.DISAGREES);
+                }
+                return answer;
+            } catch (IllegalArgumentException e) {
+                throw new Failure.Found(Failure.DAMAGED);
+            }
+        }
+
+        private void accept(Answer answer, Duration time) {
+            open.remove(connection);
+            closeOpen();
+            triedMillis.clear();
+            kept = connection;
+            last = connection.target();
+            long millis = Math.max(0, time.toMillis() - answer.waitedMillis());
+            roundTripMillis = Math.min(millis, LATE_MILLIS);
+            context.counters().add(Count.POLLS_ANSWERED);
+            long pause = listener.answered(answer, groups, Duration.ofMillis(millis)).toMillis();
+            after(
+                    Math.max(pause, startMillis + MIN_GAP_MILLIS - nowMillis()),
+                    () -> pollAgain(connection, pause < LATE_MILLIS));
+        }
+    }
+}

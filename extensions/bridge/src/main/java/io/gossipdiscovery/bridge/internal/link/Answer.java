@@ -1,0 +1,65 @@
+package io.gossipdiscovery.bridge.internal.link;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The answer to a {@link Poll}, whose session and number it repeats.
+ *
+ * @param waitedMillis how long the exporter has kept the poll
+ * @param isNew whether the exporter has just joined its cluster, and may lack some members
+ * @param notExported wanted services that the importer may not have
+ * @param tooLarge wanted services for which an answer has no room
+ * @param hash the hash of all groups, which the importer must get too
+ * @param groups those that differ, by their index
+ */
+public record Answer(
+        long session,
+        long number,
+        int waitedMillis,
+        boolean isNew,
+        List<String> notExported,
+        List<String> tooLarge,
+        Groups.Hash hash,
+        Map<Integer, Group> groups) {
+
+    /** Maximum size of an encrypted answer. The importer closes the connection at a larger one. */
+    public static final int MAX_BYTES = Groups.MAX_BYTES + 64 * 1024;
+
+    public byte[] write() {
+        Fields out = new Fields().number(session, 8).number(number, 8);
+        out.number(Math.min(waitedMillis, Character.MAX_VALUE), 2).flag(isNew);
+        out.texts(notExported).texts(tooLarge);
+        hash.write(out);
+        out.number(groups.size(), 1);
+        groups.forEach((index, group) -> group.write(out.number(index, 1)));
+        return out.toBytes();
+    }
+
+    /** Ignores bytes at the end. Throws an {@link IllegalArgumentException} for invalid ones. */
+    public static Answer read(byte[] bytes) {
+        return Fields.read(
+                bytes,
+                in ->
+                        new Answer(
+                                in.getLong(),
+                                in.getLong(),
+                                in.getChar(),
+                                in.get() != 0,
+                                Fields.texts(in, Poll.MAX_SERVICES),
+                                Fields.texts(in, Poll.MAX_SERVICES),
+                                Groups.Hash.read(in),
+                                readGroups(in)));
+    }
+
+    private static Map<Integer, Group> readGroups(ByteBuffer in) {
+        Map<Integer, Group> groups = new TreeMap<>();
+        for (int left = Byte.toUnsignedInt(in.get()); left > 0; left--) {
+            int index = Byte.toUnsignedInt(in.get());
+            Fields.check(index < Groups.COUNT && groups.put(index, Group.read(in)) == null);
+        }
+        return groups;
+    }
+}

@@ -1,0 +1,39 @@
+package io.gossipdiscovery.bridge.internal.link;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** Decides which metadata may go from one site to another. Both ends of a link apply it. */
+public final class SharedMetadata {
+    /** The port of an instance's gRPC server. */
+    public static final String GRPC_PORT = "gRPC_port";
+
+    private static final Pattern STAYS =
+            Pattern.compile(
+                    String.join(
+                            "|",
+                            // fail-over, and the id by which a migration joins two instances
+                            "gossip[._-].*",
+                            // where monitors connect, and with which password
+                            "(management|prometheus|health|jmx)[._-].*",
+                            "service-url|user|password|user[._-](name|password)",
+                            // Eureka's VIPs, which are names of other services, and its JSON
+                            "_eureka|@class",
+                            // Consul's tags, from which proxies make routes for any host
+                            "tag\\.\\d+|traefik[._-].*",
+                            // a larger share of the calls. Two sites may have zones of one name
+                            "weight|zone",
+                            // settings of a gateway's route, and of a gRPC client
+                            "(connect|response)-timeout|grpc_service_config"),
+                    Pattern.CASE_INSENSITIVE);
+
+    private SharedMetadata() {}
+
+    /** Returns a new map without the entries that act on more than calls to the instance. */
+    public static Map<String, String> of(Map<String, String> metadata) {
+        Map<String, String> shared = new HashMap<>(metadata);
+        shared.keySet().removeIf(STAYS.asMatchPredicate());
+        return shared;
+    }
+}

@@ -1,0 +1,214 @@
+package io.gossipdiscovery.bridge.sites;
+
+import static io.gossipdiscovery.bridge.internal.registry.Nodes.await;
+import static io.gossipdiscovery.bridge.internal.registry.Nodes.awaitIds;
+import static io.gossipdiscovery.bridge.internal.registry.Nodes.ids;
+import static io.gossipdiscovery.bridge.internal.registry.Nodes.instances;
+import static io.gossipdiscovery.bridge.sites.Sites.awaitMore;
+import static io.gossipdiscovery.bridge.sites.Sites.awaitProblem;
+import static io.gossipdiscovery.bridge.sites.Sites.awaitState;
+import static io.gossipdiscovery.bridge.sites.Sites.count;
+import static io.gossipdiscovery.bridge.sites.Sites.hold;
+import static io.gossipdiscovery.bridge.sites.Sites.instance;
+import static io.gossipdiscovery.bridge.sites.Sites.url;
+import static io.gossipdiscovery.bridge.sites.Sites.us;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.catalog.Site;
+import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.model.SiteLink.State;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+class LinksTest {
+    private Sites sites;
+    private GossipDiscovery eu;
+    private GossipDiscovery us;
+
+    @BeforeEach
+    void startNodes(@TempDir Path folder) {
+        sites = new Sites(folder);
+        eu = sites.node();
+        us = sites.node();
+        hold(us, instance("orders", 1));
+    }
+
+    @AfterEach
+    void stop() {
+        sites.close();
+    }
+
+    @Test
+    void importsFollowTheOtherSiteAndOutliveTheLink() {
+        Set<Thread> before = Thread.getAllStackTraces().keySet();
+        Links exporter = sites.exportOrders(us);
+        int port = url(exporter).getPort();
+        Links importer = sites.importOrders(eu, URI.create("http://localhost:" + port + "/a/path"));
+        awaitState(eu, "us", State.LINKED);
+        assertThat(ids(eu, "orders--us")).containsExactly("orders-1");
+        awaitState(us, "eu", State.EXPORT_ONLY);
+
+        hold(us, instance("orders", 2).withStatus(InstanceStatus.DRAINING), instance("orders", 3));
+        awaitIds(eu, "orders--us", "orders-1", "orders-3");
+        us.held().withdraw(instance("orders", 1).key());
+        us.held().withdraw(instance("orders", 3).key());
+        awaitIds(eu, "orders--us", "orders-2");
+        assertThat(instances(eu, "orders--us").get(0).status()).isEqualTo(InstanceStatus.DRAINING);
+
+        importer.close();
+        exporter.close();
+        awaitProblem(eu, "us", "link node has stopped");
+        assertThat(eu.catalog().sites().get(0).state()).isEqualTo(State.SILENT);
+        assertThat(ids(eu, "orders--us")).containsExactly("orders-2");
+        await().until(
+                        () ->
+                                Thread.getAllStackTraces().keySet().stream()
+                                        .filter(it -> !before.contains(it))
+                                        .noneMatch(it -> it.getName().startsWith("gossip-links")));
+    }
+
+    @Test
+    void onlyServicesThatBothSitesNameAreImported() {
+        hold(us, instance("Stock", 2), instance("secret", 3), instance("unwanted", 4));
+        Links exporter =
+                sites.start(us, us(sites.link("eu").withExport(List.of("orders", "stock", "unwanted"))));
+        LinkConfig link =
+                sites.link("us", url(exporter))
+                        .withImport(List.of("STOCK", "secret"))
+                        .withFailOver(List.of("orders", "stock"));
+        sites.start(eu, SitesConfig.of("eu").withLink(link));
+
+        awaitProblem(eu, "us", "us does not export secret");
+        assertThat(eu.catalog().sites().get(0).services()).containsExactly("orders--us", "Stock--us");
+        assertThat(eu.catalog().services()).containsExactly("orders", "Stock", "Stock--us");
+        assertThat(eu.route("orders").instances()).map(Instance::id).containsExactly("orders-1--us");
+    }
+
+    @Test
+    void importsAreNotPassedOn() {
+        var middle = sites.cluster();
+        GossipDiscovery importing = middle.start();
+        GossipDiscovery exporting = middle.start();
+        List<String> orders = List.of("orders");
+        LinkConfig toUs = sites.link("us", url(sites.exportOrders(us))).withFailOver(orders);
+        sites.start(importing, SitesConfig.of("eu").withLink(toUs));
+        awaitIds(exporting, "orders--us", "orders-1");
+
+        List<String> both = List.of("orders", "orders--us");
+        LinkConfig toAp = sites.link("ap").withExport(both);
+        Links exporter = sites.start(exporting, SitesConfig.of("eu").withListen("0").withLink(toAp));
+        GossipDiscovery ap = sites.node();
+        sites.start(ap, SitesConfig.of("ap").withLink(sites.link("eu", url(exporter)).withImport(both)));
+
+        awaitProblem(ap, "eu", "eu does not export orders--us");
+        assertThat(ap.held().all()).isEmpty();
+    }
+
+    @Test
+    void anIngressStandsForAllInstancesAndHidesTheirAddresses() {
+        Map<String, String> metadata =
+                Map.of("team", "a", "gRPC_port", "9090", "scheme", "http", "docs", "http://192.0.2.1/");
+        hold(
+                us,
+                instance("orders", 1).withVersion("2").withMetadata(metadata),
+                instance("orders", 2).withVersion("2").withMetadata(metadata));
+        SitesConfig config = us(sites.link("eu").withExport(List.of("orders")));
+        sites.importOrders(eu, url(sites.start(us, config.withAddress("https://{service}.us.test"))));
+
+        awaitIds(eu, "orders--us", "ingress");
+        assertThat(instances(eu, "orders--us"))
+                .containsExactly(
+                        Instance.of("orders--us", "ingress", "orders.us.test", 443)
+                                .withSecure(true)
+                                .withVersion("2")
+                                .withMetadata(Map.of("team", "a", "gRPC_port", "443", Site.INSTANCES, "2")));
+
+        us.held().withdraw(instance("orders", 1).key());
+        us.held().withdraw(instance("orders", 2).key());
+        awaitIds(eu, "orders--us");
+    }
+
+    @Test
+    void anImportWithTheAddressOfALocalInstanceIsLeftOut() {
+        hold(us, instance("orders", 2));
+        sites.importOrders(eu, url(sites.exportOrders(us)));
+        awaitIds(eu, "orders--us", "orders-1", "orders-2");
+
+        eu.register(instance("payments", 1));
+
+        awaitProblem(eu, "us", "us has addresses that this site uses too (set address there): orders");
+        assertThat(ids(eu, "orders--us")).containsExactly("orders-2");
+    }
+
+    @Test
+    void anAddressThatRefusesOrIsSilentIsSkipped() throws Exception {
+        ServerSocket silent = sites.closing(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()));
+        Links first = sites.exportOrders(us);
+        GossipDiscovery other = sites.node();
+        hold(other, instance("orders", 1));
+        Links second = sites.exportOrders(other);
+        sites.importOrders(
+                eu, url(first), URI.create("http://127.0.0.1:" + silent.getLocalPort()), url(second));
+        awaitIds(eu, "orders--us", "orders-1");
+
+        first.close();
+        awaitMore(second, "requests.answered", 1);
+        hold(other, instance("orders", 2));
+
+        awaitIds(eu, "orders--us", "orders-1", "orders-2");
+    }
+
+    @Test
+    void anExporterThatHasJustStartedRemovesNothing() {
+        Links first = sites.exportOrders(us);
+        GossipConfig config = GossipConfig.local().cluster("lonely").bind("127.0.0.1", 0);
+        Links withoutCluster = sites.exportOrders(sites.closing(GossipDiscovery.start(config.seeds("127.0.0.1:1"))));
+        Links importer = sites.importOrders(eu, url(first), url(withoutCluster));
+        awaitIds(eu, "orders--us", "orders-1");
+
+        first.close();
+
+        awaitProblem(eu, "us", "the link node of us has just started, or is cut off from its cluster");
+        assertThat(ids(eu, "orders--us")).containsExactly("orders-1");
+        assertThat(count(withoutCluster, "requests.answered")).isZero();
+        assertThat(count(importer, "polls.failed")).isPositive();
+    }
+
+    @Test
+    void aServiceThatDoesNotFitIsLeftOutAsAWhole() {
+        hold(us, many("large", 1500));
+        hold(us, many("last", 500));
+        for (Instance it : many("local", 100)) {
+            eu.held().hold(it.withHost("192.0.2.2"), Holding.ELSEWHERE);
+        }
+        List<String> all = List.of("large", "last", "orders");
+        Links exporter = sites.start(us, us(sites.link("eu").withExport(all)));
+        sites.start(eu, SitesConfig.of("eu").withLink(sites.link("us", url(exporter)).withImport(all)));
+
+        awaitProblem(eu, "us", "the link node has no room for last");
+        assertThat(ids(eu, "large--us")).hasSize(1500);
+        assertThat(ids(eu, "last--us")).isEmpty();
+        assertThat(ids(eu, "orders--us")).hasSize(1);
+    }
+
+    private static Instance[] many(String service, int count) {
+        return IntStream.range(0, count).mapToObj(i -> instance(service, i)).toArray(Instance[]::new);
+    }
+}
