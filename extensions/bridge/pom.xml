@@ -13,7 +13,7 @@
     <artifactId>gossip-discovery-bridge</artifactId>
 
     <name>gossip-discovery-bridge</name>
-    <description>Serves Eureka's and Consul's APIs, DNS and Prometheus targets, for programs without the library.</description>
+    <description>Serves Eureka's and Consul's APIs, DNS and Prometheus targets, for programs without the library. Links sites.</description>
 
     <properties>
         <automatic.module.name>io.gossipdiscovery.bridge</automatic.module.name>

@@ -6,7 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.bridge.sites.LinkConfig;
+import io.gossipdiscovery.bridge.sites.Links;
+import io.gossipdiscovery.bridge.sites.SitesConfig;
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.MemberStatus;
@@ -26,6 +30,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -118,6 +123,31 @@ class NodeCommandsIT {
                 .content()
                 .contains("INFO gossip: The bridge serves consul at 127.0.0.1:")
                 .doesNotContain("SLF4J", "Exception");
+    }
+
+    @Test
+    void anAgentLinksItsSiteToAnother() throws Exception {
+        Path key = Files.writeString(folder.resolve("key"), "B".repeat(42) + "A=");
+        start(
+                "agent --service db=5432 --no-probe db --min-instances DB=2 --site eu --site-listen "
+                        + port
+                        + " --link us --export db --link-key-file "
+                        + key);
+        LinkConfig link =
+                LinkConfig.of("eu", key)
+                        .withUrls(List.of(URI.create("http://127.0.0.1:" + port)))
+                        .withImport(List.of("db"));
+
+        try (TestCluster other = new TestCluster(KEY)) {
+            GossipDiscovery us = other.start("cart", "");
+            Links links = Links.start(us, SitesConfig.of("us").withLink(link));
+            try (links) {
+                await(() -> us.route("db--eu").instances().size() == 1);
+            }
+        }
+        await(() -> caller.route("db").instances().size() == 1);
+        assertThat(caller.route("db").instances().get(0).metadata())
+                .containsEntry(Site.MIN_INSTANCES, "2");
     }
 
     @Test

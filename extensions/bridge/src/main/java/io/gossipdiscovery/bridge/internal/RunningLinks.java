@@ -110,12 +110,22 @@ public final class RunningLinks implements Links {
                 Ports.bind(
                         wanted,
                         context.loop(),
-                        it -> new HttpConnection(it, exporter, Gate.KEY_IN_BODY, connections, counters).start());
+                        it ->
+                                new HttpConnection(
+                                                it,
+                                                exporter,
+                                                Gate.KEY_IN_BODY,
+                                                connections,
+                                                counters)
+                                        .start());
         InetSocketAddress bound = Ports.await("The link node", "listen", wanted, bind);
         address = bound;
         watch = exporter.watch();
         eachTick(() -> exporter.tick(System.nanoTime()));
-        log.info("The site {} listens for other sites at {}", context.config().name(), Ports.text(bound));
+        log.info(
+                "The site {} listens for other sites at {}",
+                context.config().name(),
+                Ports.text(bound));
     }
 
     private static Connections.Limits limits() {

@@ -48,12 +48,15 @@ final class SitesCheck {
                     || config.links().stream().anyMatch(it -> it.site().equals(site))) {
                 throw new BridgeSettingException(
                         "{%s} of the link to %s has %s, which ends in a site. Write %s. Imports are never passed on."
-                                .formatted(setting, link.site(), service, Site.withoutSite(service)));
+                                .formatted(
+                                        setting, link.site(), service, Site.withoutSite(service)));
             }
         }
     }
 
-    /** Reads the keys. Another site must get neither the key of this cluster nor of a third site. */
+    /**
+     * Reads the keys. Another site must get neither the key of this cluster nor of a third site.
+     */
     static List<LinkKeys> readKeys(SitesConfig config, SecurityConfig cluster) {
         List<byte[]> clusterKeys = clusterKeys(cluster);
         List<LinkKeys> all = new ArrayList<>();

@@ -43,7 +43,8 @@ public record SitesText(Map<String, String> site, List<Map<String, String>> link
             config =
                     config.withLink(
                             LinkConfig.of(name, keyFile(name, text(link, "key-file")))
-                                    .withUrls(list(link, "url").stream().map(SitesText::url).toList())
+                                    .withUrls(
+                                            list(link, "url").stream().map(SitesText::url).toList())
                                     .withExport(list(link, "export"))
                                     .withImport(list(link, "import"))
                                     .withFailOver(list(link, "fail-over")));

@@ -14,8 +14,14 @@ import static io.gossipdiscovery.bridge.sites.Sites.url;
 import static io.gossipdiscovery.bridge.sites.Sites.us;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.bridge.internal.link.Groups;
+import io.gossipdiscovery.bridge.internal.link.LinkCipher;
+import io.gossipdiscovery.bridge.internal.link.LinkKeys;
+import io.gossipdiscovery.bridge.internal.link.Poll;
+import io.gossipdiscovery.bridge.internal.readiness.Startup;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.model.Holding;
@@ -28,10 +34,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -88,7 +96,9 @@ class LinksTest {
     void onlyServicesThatBothSitesNameAreImported() {
         hold(us, instance("Stock", 2), instance("secret", 3), instance("unwanted", 4));
         Links exporter =
-                sites.start(us, us(sites.link("eu").withExport(List.of("orders", "stock", "unwanted"))));
+                sites.start(
+                        us,
+                        us(sites.link("eu").withExport(List.of("orders", "stock", "unwanted"))));
         LinkConfig link =
                 sites.link("us", url(exporter))
                         .withImport(List.of("STOCK", "secret"))
@@ -96,9 +106,12 @@ class LinksTest {
         sites.start(eu, SitesConfig.of("eu").withLink(link));
 
         awaitProblem(eu, "us", "us does not export secret");
-        assertThat(eu.catalog().sites().get(0).services()).containsExactly("orders--us", "Stock--us");
+        assertThat(eu.catalog().sites().get(0).services())
+                .containsExactly("orders--us", "Stock--us");
         assertThat(eu.catalog().services()).containsExactly("orders", "Stock", "Stock--us");
-        assertThat(eu.route("orders").instances()).map(Instance::id).containsExactly("orders-1--us");
+        assertThat(eu.route("orders").instances())
+                .map(Instance::id)
+                .containsExactly("orders-1--us");
     }
 
     @Test
@@ -113,9 +126,12 @@ class LinksTest {
 
         List<String> both = List.of("orders", "orders--us");
         LinkConfig toAp = sites.link("ap").withExport(both);
-        Links exporter = sites.start(exporting, SitesConfig.of("eu").withListen("0").withLink(toAp));
+        Links exporter =
+                sites.start(exporting, SitesConfig.of("eu").withListen("0").withLink(toAp));
         GossipDiscovery ap = sites.node();
-        sites.start(ap, SitesConfig.of("ap").withLink(sites.link("eu", url(exporter)).withImport(both)));
+        sites.start(
+                ap,
+                SitesConfig.of("ap").withLink(sites.link("eu", url(exporter)).withImport(both)));
 
         awaitProblem(ap, "eu", "eu does not export orders--us");
         assertThat(ap.held().all()).isEmpty();
@@ -124,13 +140,22 @@ class LinksTest {
     @Test
     void anIngressStandsForAllInstancesAndHidesTheirAddresses() {
         Map<String, String> metadata =
-                Map.of("team", "a", "gRPC_port", "9090", "scheme", "http", "docs", "http://192.0.2.1/");
+                Map.of(
+                        "team",
+                        "a",
+                        "gRPC_port",
+                        "9090",
+                        "scheme",
+                        "http",
+                        "docs",
+                        "http://192.0.2.1/");
         hold(
                 us,
                 instance("orders", 1).withVersion("2").withMetadata(metadata),
                 instance("orders", 2).withVersion("2").withMetadata(metadata));
         SitesConfig config = us(sites.link("eu").withExport(List.of("orders")));
-        sites.importOrders(eu, url(sites.start(us, config.withAddress("https://{service}.us.test"))));
+        sites.importOrders(
+                eu, url(sites.start(us, config.withAddress("https://{service}.us.test"))));
 
         awaitIds(eu, "orders--us", "ingress");
         assertThat(instances(eu, "orders--us"))
@@ -138,7 +163,14 @@ class LinksTest {
                         Instance.of("orders--us", "ingress", "orders.us.test", 443)
                                 .withSecure(true)
                                 .withVersion("2")
-                                .withMetadata(Map.of("team", "a", "gRPC_port", "443", Site.INSTANCES, "2")));
+                                .withMetadata(
+                                        Map.of(
+                                                "team",
+                                                "a",
+                                                "gRPC_port",
+                                                "443",
+                                                Site.INSTANCES,
+                                                "2")));
 
         us.held().withdraw(instance("orders", 1).key());
         us.held().withdraw(instance("orders", 2).key());
@@ -153,19 +185,24 @@ class LinksTest {
 
         eu.register(instance("payments", 1));
 
-        awaitProblem(eu, "us", "us has addresses that this site uses too (set address there): orders");
+        awaitProblem(
+                eu, "us", "us has addresses that this site uses too (set address there): orders");
         assertThat(ids(eu, "orders--us")).containsExactly("orders-2");
     }
 
     @Test
     void anAddressThatRefusesOrIsSilentIsSkipped() throws Exception {
-        ServerSocket silent = sites.closing(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()));
+        ServerSocket silent =
+                sites.closing(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()));
         Links first = sites.exportOrders(us);
         GossipDiscovery other = sites.node();
         hold(other, instance("orders", 1));
         Links second = sites.exportOrders(other);
         sites.importOrders(
-                eu, url(first), URI.create("http://127.0.0.1:" + silent.getLocalPort()), url(second));
+                eu,
+                url(first),
+                URI.create("http://127.0.0.1:" + silent.getLocalPort()),
+                url(second));
         awaitIds(eu, "orders--us", "orders-1");
 
         first.close();
@@ -176,19 +213,51 @@ class LinksTest {
     }
 
     @Test
-    void anExporterThatHasJustStartedRemovesNothing() {
+    void anExporterThatFindsNoMemberRemovesNothing() {
         Links first = sites.exportOrders(us);
         GossipConfig config = GossipConfig.local().cluster("lonely").bind("127.0.0.1", 0);
-        Links withoutCluster = sites.exportOrders(sites.closing(GossipDiscovery.start(config.seeds("127.0.0.1:1"))));
+        GossipDiscovery lonely = sites.closing(GossipDiscovery.start(config.seeds("127.0.0.1:1")));
+        Links withoutCluster = sites.exportOrders(lonely);
         Links importer = sites.importOrders(eu, url(first), url(withoutCluster));
         awaitIds(eu, "orders--us", "orders-1");
 
         first.close();
 
-        awaitProblem(eu, "us", "the link node of us has just started, or is cut off from its cluster");
+        awaitProblem(
+                eu, "us", "the link node of us has just started, or is cut off from its cluster");
         assertThat(ids(eu, "orders--us")).containsExactly("orders-1");
         assertThat(count(withoutCluster, "requests.answered")).isZero();
         assertThat(count(importer, "polls.failed")).isPositive();
+
+        hold(lonely, instance("orders", 1)); // on loopback, it is now a site of its own
+        awaitState(eu, "us", State.LINKED);
+    }
+
+    @Test
+    void aRestartedSeedWaitsForItsMembersBeforeItRemovesImports() throws IOException {
+        GossipDiscovery seed = sites.node();
+        LinkCipher cipher = new LinkKeys("eu", sites.link("us")).ciphers().ownPolls();
+        Groups imported = Groups.of(List.of(new Groups.Entry(instance("orders", 1))));
+        long startNanos = System.nanoTime();
+        URI url = url(sites.exportOrders(seed));
+        List<Integer> statuses = new ArrayList<>();
+
+        for (Groups has : List.of(imported, Groups.EMPTY)) {
+            Poll poll =
+                    new Poll(
+                            "eu",
+                            "us",
+                            statuses.size(),
+                            1,
+                            false,
+                            List.of("orders"),
+                            has.hash(),
+                            has.shortHashes());
+            statuses.add(Proxy.post(url, cipher.encrypt(poll.write())).status());
+        }
+
+        assumeTrue(System.nanoTime() - startNanos < Startup.REUNION_NANOS, "the seed is still new");
+        assertThat(statuses).containsExactly(503, 200);
     }
 
     @Test
@@ -200,7 +269,8 @@ class LinksTest {
         }
         List<String> all = List.of("large", "last", "orders");
         Links exporter = sites.start(us, us(sites.link("eu").withExport(all)));
-        sites.start(eu, SitesConfig.of("eu").withLink(sites.link("us", url(exporter)).withImport(all)));
+        sites.start(
+                eu, SitesConfig.of("eu").withLink(sites.link("us", url(exporter)).withImport(all)));
 
         awaitProblem(eu, "us", "the link node has no room for last");
         assertThat(ids(eu, "large--us")).hasSize(1500);
@@ -209,6 +279,8 @@ class LinksTest {
     }
 
     private static Instance[] many(String service, int count) {
-        return IntStream.range(0, count).mapToObj(i -> instance(service, i)).toArray(Instance[]::new);
+        return IntStream.range(0, count)
+                .mapToObj(i -> instance(service, i))
+                .toArray(Instance[]::new);
     }
 }

@@ -85,7 +85,9 @@ final class Sites implements AutoCloseable {
     }
 
     Links importOrders(GossipDiscovery node, URI... urls) {
-        return start(node, SitesConfig.of("eu").withLink(link("us", urls).withImport(List.of("orders"))));
+        return start(
+                node,
+                SitesConfig.of("eu").withLink(link("us", urls).withImport(List.of("orders"))));
     }
 
     static URI url(Links links) {
@@ -114,7 +116,9 @@ final class Sites implements AutoCloseable {
     }
 
     static void awaitProblem(GossipDiscovery node, String site, String... problems) {
-        await().until(() -> site(node, site).map(Site::problems), Optional.of(List.of(problems))::equals);
+        await().until(
+                        () -> site(node, site).map(Site::problems),
+                        Optional.of(List.of(problems))::equals);
     }
 
     static long count(Links links, String counter) {

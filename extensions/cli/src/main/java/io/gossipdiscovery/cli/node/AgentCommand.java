@@ -22,7 +22,10 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -57,6 +60,12 @@ public final class AgentCommand implements Callable<Integer> {
             paramLabel = "NAME=[HOST:]PORT",
             description = "List this service while its port accepts connections. Repeatable")
     private List<String> services = List.of();
+
+    @Option(
+            names = "--min-instances",
+            paramLabel = "NAME=N",
+            description = "With fewer instances of that --service, another site helps out")
+    private Map<String, Integer> minInstances = Map.of();
 
     // The method setting reads the next options by their names.
 
@@ -182,8 +191,9 @@ public final class AgentCommand implements Callable<Integer> {
                 : value.toString();
     }
 
-    private void serve(GossipDiscovery node, BridgeConfig config, Optional<SitesConfig> sites) throws InterruptedException {
-        List<FixedService> fixed = services.stream().map(it -> new FixedService(node, it)).toList();
+    private void serve(GossipDiscovery node, BridgeConfig config, Optional<SitesConfig> sites)
+            throws InterruptedException {
+        List<FixedService> fixed = fixedServices(node);
         CountDownLatch stopped = new CountDownLatch(1);
         Signals.handle(signal -> stopped.countDown(), "TERM", "INT", "HUP");
         // One thread for each service, so that a silent one delays no other.
@@ -206,6 +216,19 @@ public final class AgentCommand implements Callable<Integer> {
             probes.shutdown();
             probes.awaitTermination(2, TimeUnit.SECONDS);
         }
+    }
+
+    private List<FixedService> fixedServices(GossipDiscovery node) {
+        Map<String, Integer> needed = new HashMap<>();
+        minInstances.forEach((name, number) -> needed.put(name.toLowerCase(Locale.ROOT), number));
+        List<FixedService> fixed =
+                services.stream().map(it -> new FixedService(node, it, needed)).toList();
+        fixed.forEach(it -> needed.remove(it.instance().service()));
+        if (!needed.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "--min-instances names " + needed.keySet() + ", but no --service does.");
+        }
+        return fixed;
     }
 
     /** Waits up to 2 s for the first results, so that the bridge does not deny these services. */

@@ -10,6 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -37,6 +38,11 @@ final class FixedService {
      * @throws IllegalArgumentException if it is wrong
      */
     FixedService(GossipDiscovery node, String option) {
+        this(node, option, Map.of());
+    }
+
+    /** Also states the instances that a service needs, by its name in lower case. */
+    FixedService(GossipDiscovery node, String option, Map<String, Integer> minInstances) {
         Matcher parts = OPTION.matcher(option.toLowerCase(Locale.ROOT));
         if (!parts.matches() || Integer.parseInt(parts.group(4)) == 0) {
             throw new IllegalArgumentException(
@@ -58,7 +64,9 @@ final class FixedService {
         this.node = node;
         holding = given != null ? Holding.ELSEWHERE : Holding.BESIDE;
         String id = parts.group(1) + "-" + host.replace(':', '-') + "-" + port;
-        instance = Instance.of(parts.group(1), id, host, port);
+        instance =
+                Instance.of(parts.group(1), id, host, port)
+                        .withMetadata(SiteOptions.minInstances(minInstances.get(parts.group(1))));
     }
 
     Instance instance() {

@@ -99,6 +99,12 @@ public final class RunCommand implements Callable<Integer> {
     private Map<String, String> metadata = new HashMap<>();
 
     @Option(
+            names = "--min-instances",
+            paramLabel = "N",
+            description = "With fewer instances in this site, another site helps out. Default: 1")
+    private @Nullable Integer minInstances;
+
+    @Option(
             names = "--drain",
             paramLabel = "SECONDS",
             description =
@@ -145,6 +151,7 @@ public final class RunCommand implements Callable<Integer> {
             throw new IllegalArgumentException(
                     "Java cannot pass on a character in the program's arguments. Set LC_ALL=C.UTF-8.");
         }
+        SiteOptions.minInstances(minInstances);
         if (port < 1 || port > 65535) {
             throw new IllegalArgumentException("--port must be 1 to 65535.");
         }
@@ -184,6 +191,7 @@ public final class RunCommand implements Callable<Integer> {
 
     private Instance instance(GossipDiscovery node) {
         Map<String, String> all = new HashMap<>(metadata);
+        all.putAll(SiteOptions.minInstances(minInstances));
         for (int i = 0; i < tags.size(); i++) {
             all.put("tag." + i, tags.get(i));
         }

@@ -3,6 +3,9 @@ package io.gossipdiscovery.cli.node;
 import io.gossipdiscovery.bridge.BridgeSettingException;
 import io.gossipdiscovery.bridge.internal.SitesText;
 import io.gossipdiscovery.bridge.sites.SitesConfig;
+import io.gossipdiscovery.catalog.Site;
+
+import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Option;
 
@@ -34,7 +37,8 @@ final class SiteOptions {
     @Option(
             names = "--site-address",
             paramLabel = "URL",
-            description = "Export this ingress in place of instances: https://{service}.example.com")
+            description =
+                    "Export this ingress in place of instances: https://{service}.example.com")
     void address(String pattern) {
         site.put("address", pattern);
     }
@@ -51,12 +55,18 @@ final class SiteOptions {
         }
     }
 
-    @Option(names = "--url", paramLabel = "URLS", description = "Where that site's link nodes listen")
+    @Option(
+            names = "--url",
+            paramLabel = "URLS",
+            description = "Where that site's link nodes listen")
     void url(List<String> all) {
         add("url", all);
     }
 
-    @Option(names = "--link-key-file", paramLabel = "FILE", description = "Keys of this pair of sites")
+    @Option(
+            names = "--link-key-file",
+            paramLabel = "FILE",
+            description = "Keys of this pair of sites")
     void keyFile(List<String> all) {
         add("key-file", all);
     }
@@ -66,7 +76,10 @@ final class SiteOptions {
         add("export", all);
     }
 
-    @Option(names = "--import", paramLabel = "SERVICES", description = "List these as SERVICE--SITE")
+    @Option(
+            names = "--import",
+            paramLabel = "SERVICES",
+            description = "List these as SERVICE--SITE")
     void imports(List<String> all) {
         add("import", all);
     }
@@ -83,7 +96,8 @@ final class SiteOptions {
         if (!all.isEmpty() && links.isEmpty()) {
             misplaced = setting;
         } else if (!all.isEmpty()) {
-            links.get(links.size() - 1).merge(setting, all.get(all.size() - 1), (a, b) -> a + "," + b);
+            links.get(links.size() - 1)
+                    .merge(setting, all.get(all.size() - 1), (a, b) -> a + "," + b);
         }
     }
 
@@ -95,6 +109,14 @@ final class SiteOptions {
         }
         SitesText text = new SitesText(site, links);
         return text.isEmpty() ? Optional.empty() : Optional.of(text.toConfig());
+    }
+
+    /** Returns the metadata for {@code --min-instances}, or throws if the number is wrong. */
+    static Map<String, String> minInstances(@Nullable Integer number) {
+        if (number != null && (number < 1 || number > 1000)) {
+            throw new IllegalArgumentException("--min-instances must be 1 to 1000.");
+        }
+        return number == null ? Map.of() : Map.of(Site.MIN_INSTANCES, number.toString());
     }
 
     /** Returns the option for a setting of the links or of the bridge. */

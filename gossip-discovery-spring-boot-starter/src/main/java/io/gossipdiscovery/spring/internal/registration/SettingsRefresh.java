@@ -27,6 +27,7 @@ public final class SettingsRefresh implements ApplicationListener<EnvironmentCha
                             "service-name",
                             "instance-id",
                             "services",
+                            "sites.min-instances",
                             "registration.host",
                             "registration.port",
                             "registration.scheme")

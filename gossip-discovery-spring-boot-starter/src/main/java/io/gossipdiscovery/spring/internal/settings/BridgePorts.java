@@ -6,6 +6,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.util.ClassUtils;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,16 +18,17 @@ public final class BridgePorts {
 
     private BridgePorts() {}
 
-    /** Throws if a port is set that nothing would serve. */
+    /** Throws if a port or a link is set that nothing would serve. */
     public static void requireExtension(Environment environment) {
-        for (String api : APIS) {
-            if (!port(environment, api).isEmpty()
-                    && !ClassUtils.isPresent("io.gossipdiscovery.bridge.Bridge", null)) {
-                throw new InvalidGossipPropertyException(
-                        PREFIX + api,
-                        "is set, but the application lacks the bridge",
-                        "Add the dependency io.gossipdiscovery:gossip-discovery-bridge, or remove the setting.");
-            }
+        List<String> set = new ArrayList<>(LinkSettings.present(environment));
+        APIS.stream()
+                .filter(api -> !port(environment, api).isEmpty())
+                .forEach(api -> set.add(PREFIX + api));
+        if (!set.isEmpty() && !ClassUtils.isPresent("io.gossipdiscovery.bridge.Bridge", null)) {
+            throw new InvalidGossipPropertyException(
+                    set.get(0),
+                    "is set, but the application lacks the bridge",
+                    "Add the dependency io.gossipdiscovery:gossip-discovery-bridge, or remove the setting.");
         }
     }
 

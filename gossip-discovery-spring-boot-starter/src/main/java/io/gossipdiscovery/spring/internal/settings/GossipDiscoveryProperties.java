@@ -48,6 +48,7 @@ import java.util.Map;
  * @param sharedEvictions Names of the caches whose evictions are broadcast to all instances.
  * @param shutdown Time limits at shutdown.
  * @param loadBalancer How the load balancer chooses an instance, and handles connection failures.
+ * @param sites What this application says about other sites.
  * @param probe Pings that detect failed members.
  * @param suspicion When an unresponsive member is declared dead.
  * @param dissemination How membership and service updates spread between nodes.
@@ -76,6 +77,7 @@ public record GossipDiscoveryProperties(
         @DefaultValue List<String> sharedEvictions,
         @DefaultValue Shutdown shutdown,
         @DefaultValue LoadBalancer loadBalancer,
+        @NestedConfigurationProperty @DefaultValue SitesProperties sites,
         @DefaultValue Probe probe,
         @DefaultValue Suspicion suspicion,
         @DefaultValue Dissemination dissemination,
@@ -116,6 +118,7 @@ public record GossipDiscoveryProperties(
                 List.of(),
                 defaults(Shutdown.class),
                 defaults(LoadBalancer.class),
+                defaults(SitesProperties.class),
                 defaults(Probe.class),
                 defaults(Suspicion.class),
                 defaults(Dissemination.class),

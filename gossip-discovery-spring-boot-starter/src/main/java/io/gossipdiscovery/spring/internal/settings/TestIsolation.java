@@ -17,7 +17,8 @@ import java.util.UUID;
 
 /**
  * Keeps each test in its own cluster, so that tests do not join other applications. A test that has
- * a cluster name configured keeps all its explicit settings, except the ports of a bridge.
+ * a cluster name configured keeps all its explicit settings, except the ports of a bridge and links
+ * to other sites.
  */
 public final class TestIsolation implements EnvironmentPostProcessor, Ordered {
     /** Property that Spring Boot sets in the environment of every {@code @SpringBootTest}. */
@@ -68,6 +69,7 @@ public final class TestIsolation implements EnvironmentPostProcessor, Ordered {
     public static void isolate(ConfigurableEnvironment environment) {
         MutablePropertySources sources = environment.getPropertySources();
         BridgePorts.turnOffFixedOnes(environment);
+        LinkSettings.turnOffRealOnes(environment);
         if (!isSet(environment, "spring.application.name") && !isSet(environment, SERVICE_NAME)) {
             sources.addLast(
                     new MapPropertySource(

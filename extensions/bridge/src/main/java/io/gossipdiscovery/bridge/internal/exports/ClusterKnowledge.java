@@ -2,6 +2,7 @@ package io.gossipdiscovery.bridge.internal.exports;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.readiness.Startup;
+import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.diagnostics.Diagnostics;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
@@ -9,6 +10,7 @@ import io.gossipdiscovery.model.NodeId;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Decides whether a node knows its cluster well enough to export it. A short list would remove the
@@ -41,7 +43,14 @@ final class ClusterKnowledge {
     private boolean knowsMembers() {
         List<Member> live = node.members().stream().filter(it -> it.status().isLive()).toList();
         return live.stream().allMatch(Member::isVisible)
-                && (live.size() > 1 || !Startup.hasOtherSeeds(node));
+                && (live.size() > 1 || !Startup.hasOtherSeeds(node) || isSiteOfOneNode());
+    }
+
+    /** On loopback, a node has seeds by default, and no network can cut it off from them. */
+    private boolean isSiteOfOneNode() {
+        return node.self().address().isLoopback()
+                && Stream.concat(node.registered().stream(), node.held().all().stream())
+                        .anyMatch(it -> Site.siteOf(it.service()).isEmpty());
     }
 
     /** Returns whether members may still return: this node or its seed may have been down. */

@@ -170,7 +170,10 @@ public final class Exporter implements Handler {
         waiting.add(open);
         Future<?> timer =
                 context.loop()
-                        .schedule(() -> answer(open, true), Poll.WAIT.toNanos(), TimeUnit.NANOSECONDS);
+                        .schedule(
+                                () -> answer(open, true),
+                                Poll.WAIT.toNanos(),
+                                TimeUnit.NANOSECONDS);
         open.answer.whenComplete(
                 (response, error) -> {
                     waiting.remove(open);

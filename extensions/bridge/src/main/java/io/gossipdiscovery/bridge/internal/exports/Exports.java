@@ -39,7 +39,8 @@ final class Exports {
 
     private record Service(Route route, List<Groups.Entry> entries, int bytes) {}
 
-    private record Cached(Catalog catalog, List<Route> routes, Groups groups, List<String> tooLarge) {}
+    private record Cached(
+            Catalog catalog, List<Route> routes, Groups groups, List<String> tooLarge) {}
 
     Exports(@Nullable Ingress ingress) {
         this.ingress = ingress;

@@ -70,7 +70,8 @@ public final class Ingress {
         if (all.stream().allMatch(it -> it.metadata().containsKey(SharedMetadata.GRPC_PORT))) {
             metadata.put(SharedMetadata.GRPC_PORT, String.valueOf(port));
         }
-        if (all.stream().allMatch(it -> it.metadata().getOrDefault(SCHEME, "").matches("grpcs?"))) {
+        if (all.stream()
+                .allMatch(it -> it.metadata().getOrDefault(SCHEME, "").matches("(?i)grpcs?"))) {
             metadata.put(SCHEME, isSecure ? "grpcs" : "grpc");
         }
         metadata.put(Site.INSTANCES, String.valueOf(all.size()));

@@ -32,7 +32,8 @@ final class ImportCheck {
      */
     record Result(Map<String, List<Instance>> services, List<String> problems) {}
 
-    private record Import(String service, Instance instance, List<String> addresses, boolean isRelative) {}
+    private record Import(
+            String service, Instance instance, List<String> addresses, boolean isRelative) {}
 
     private record Checked(List<Import> imports, boolean hasInvalid) {}
 

@@ -32,7 +32,9 @@ final class Imports {
     private final LocalAddresses localAddresses;
     private final Repair repair;
 
-    /** What the node should hold. It holds nothing else, but another node may have replaced some. */
+    /**
+     * What the node should hold. It holds nothing else, but another node may have replaced some.
+     */
     private Map<Instance.Key, Instance> imports = new LinkedHashMap<>();
 
     private List<String> problems = List.of();
@@ -69,7 +71,10 @@ final class Imports {
             groups = next;
             addresses = local;
         }
-        if (isChanged || repair.hasDoubts() || catalog != node.catalog() || members != node.members()) {
+        if (isChanged
+                || repair.hasDoubts()
+                || catalog != node.catalog()
+                || members != node.members()) {
             repair(answer.isNew(), nowNanos);
         }
         return changes;
@@ -77,7 +82,8 @@ final class Imports {
 
     private int update(ImportCheck.Result checked, boolean isFirst) {
         Map<Instance.Key, Instance> before = imports;
-        Room.Share share = room.divide(site, checked.services(), before.keySet(), node.held().all());
+        Room.Share share =
+                room.divide(site, checked.services(), before.keySet(), node.held().all());
         imports = share.imports();
         problems = checked.problems();
         withoutRoom = new ArrayList<>(share.leftOut());
@@ -87,7 +93,8 @@ final class Imports {
         for (Instance old : before.values()) {
             changes += old.equals(imports.get(old.key())) ? 0 : 1;
         }
-        List<Instance.Key> gone = before.keySet().stream().filter(it -> !imports.containsKey(it)).toList();
+        List<Instance.Key> gone =
+                before.keySet().stream().filter(it -> !imports.containsKey(it)).toList();
         List<Instance> news =
                 imports.values().stream()
                         .filter(it -> isFirst || !it.equals(before.get(it.key())))
@@ -134,7 +141,9 @@ final class Imports {
         }
     }
 
-    /** The clients of a bridge can take the room at any moment. The next answer divides it again. */
+    /**
+     * The clients of a bridge can take the room at any moment. The next answer divides it again.
+     */
     private void holdOrLeaveOut(Instance instance) {
         if (!hold(instance)) {
             node.held().release(instance.key());

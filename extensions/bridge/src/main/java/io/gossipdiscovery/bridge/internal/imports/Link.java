@@ -108,7 +108,7 @@ public final class Link {
                     } else if (report.state() == State.CONNECTING
                             && !context.node().diagnostics().isJoining()) {
                         state = new LinkState(report.home(), config.site(), nowNanos);
-                        poller.start();
+                        poller.tick(nowNanos);
                     }
                     if (nowNanos - announcedNanos > ANNOUNCE_NANOS) {
                         announce();

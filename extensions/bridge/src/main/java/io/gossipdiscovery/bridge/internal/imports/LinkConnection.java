@@ -113,7 +113,8 @@ final class LinkConnection extends SimpleChannelInboundHandler<HttpObject> {
                                             created.pipeline().addLast(tlsHandler(tls, created));
                                         }
                                         created.pipeline()
-                                                .addLast(new HttpClientCodec(), LinkConnection.this);
+                                                .addLast(
+                                                        new HttpClientCodec(), LinkConnection.this);
                                     }
                                 })
                         .connect(target.address());
@@ -139,7 +140,10 @@ final class LinkConnection extends SimpleChannelInboundHandler<HttpObject> {
         if (result.cause() instanceof ConnectTimeoutException) {
             fail(Failure.TIMEOUT);
         } else if (!result.isSuccess()) {
-            fail(result.cause() instanceof ConnectException ? Failure.REFUSED : Failure.UNREACHABLE);
+            fail(
+                    result.cause() instanceof ConnectException
+                            ? Failure.REFUSED
+                            : Failure.UNREACHABLE);
         } else if (!target.isSecure()) {
             write();
         }
@@ -196,7 +200,8 @@ final class LinkConnection extends SimpleChannelInboundHandler<HttpObject> {
             return;
         }
         if (part.decoderResult().isFailure()) {
-            boolean isCut = part.decoderResult().cause() instanceof PrematureChannelClosureException;
+            boolean isCut =
+                    part.decoderResult().cause() instanceof PrematureChannelClosureException;
             fail(isCut ? Failure.CLOSED : Failure.NO_LINK_PORT);
             return;
         }

@@ -15,13 +15,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Knows the addresses that lead into this site, so no import may have them. Not thread-safe. */
 final class LocalAddresses {
     private final GossipDiscovery node;
     private List<Member> members = List.of();
-    private Set<String> sites = Set.of();
     private Map<Member, Set<String>> byMember = new IdentityHashMap<>();
     private Set<String> all = Set.of();
 
@@ -32,12 +30,9 @@ final class LocalAddresses {
     /** Returns host and port of each live member and instance. The set is new after a change. */
     Set<String> all() {
         List<Member> current = node.members();
-        Set<String> known =
-                node.catalog().sites().stream().map(Site::name).collect(Collectors.toSet());
-        if (current != members || !known.equals(sites)) {
-            Map<Member, Set<String>> earlier = known.equals(sites) ? byMember : Map.of();
+        if (current != members) {
+            Map<Member, Set<String>> earlier = byMember;
             members = current;
-            sites = known;
             byMember = new IdentityHashMap<>();
             Set<String> next = new HashSet<>();
             for (Member member : current) {
@@ -54,20 +49,17 @@ final class LocalAddresses {
     private Set<String> of(Member member) {
         Set<String> addresses = new HashSet<>();
         if (member.status().isLive()) {
-            addresses.add(normal(member.id().address().host()) + " " + member.id().address().port());
+            addresses.add(
+                    normal(member.id().address().host()) + " " + member.id().address().port());
             member.instances().forEach(it -> addresses.addAll(of(it)));
+            boolean isLinkNode = member.held().stream().anyMatch(HeldInstance::isLink);
             member.held().stream()
-                    .filter(it -> !it.isWithdrawn() && !it.isLink() && !isImport(member, it))
-                    .forEach(it -> addresses.addAll(of(it.instance())));
+                    .filter(it -> !it.isWithdrawn() && !it.isLink())
+                    .map(HeldInstance::instance)
+                    .filter(it -> !isLinkNode || Site.siteOf(it.service()).isEmpty())
+                    .forEach(it -> addresses.addAll(of(it)));
         }
         return addresses;
-    }
-
-    /** The record of a link may be in the members a moment before it is in the catalog. */
-    private boolean isImport(Member member, HeldInstance held) {
-        return Site.siteOf(held.instance().service())
-                .filter(site -> sites.contains(site) || member.held().stream().anyMatch(HeldInstance::isLink))
-                .isPresent();
     }
 
     /** Returns each host and port at which an instance gets connections. */
@@ -96,7 +88,8 @@ final class LocalAddresses {
         String name = normal(host);
         InetAddress address = NetUtil.createInetAddressFromIpAddressString(name);
         if (address == null) {
-            return name.matches("(.*\\.)?localhost|localhost\\.localdomain|ip6-(localhost|loopback)");
+            return name.matches(
+                    "(.*\\.)?localhost|localhost\\.localdomain|ip6-(localhost|loopback)");
         }
         return address.isLoopbackAddress()
                 || address.isLinkLocalAddress()

@@ -87,12 +87,12 @@ final class Poller {
         targets = new Targets(context, keys.link().urls());
     }
 
-    void start() {
-        pollNextAddress();
-    }
-
+    /** Begins the polls, and ends those that make no progress. */
     void tick(long nowNanos) {
         List.copyOf(open).forEach(it -> it.checkTimeout(nowNanos));
+        if (timer == null || timer.isDone()) { // the first tick, or a step ran out of memory
+            pollNextAddress();
+        }
     }
 
     /** Forgets the groups, so that the next answer has all of them. */

@@ -46,7 +46,8 @@ final class Repair {
     List<Instance.Key> due(Map<Instance.Key, Instance> imports, View view, long nowNanos) {
         Map<Instance.Key, Long> earlier = wrongSinceNanos;
         wrongSinceNanos = new HashMap<>();
-        wrong(imports, view).forEach(it -> wrongSinceNanos.put(it, earlier.getOrDefault(it, nowNanos)));
+        wrong(imports, view)
+                .forEach(it -> wrongSinceNanos.put(it, earlier.getOrDefault(it, nowNanos)));
         return wrongSinceNanos.entrySet().stream()
                 .filter(it -> nowNanos - it.getValue() >= DELAY.toNanos())
                 .map(Map.Entry::getKey)

@@ -83,7 +83,8 @@ final class Room {
                 before.stream()
                         .collect(
                                 Collectors.groupingBy(
-                                        it -> Site.withoutSite(it.service()), Collectors.counting()));
+                                        it -> Site.withoutSite(it.service()),
+                                        Collectors.counting()));
         for (Map.Entry<String, List<Instance>> it : waiting.entrySet()) {
             List<Instance> all = it.getValue();
             all.sort(Comparator.comparing(instance -> !before.contains(instance.key())));

@@ -63,7 +63,9 @@ final class Targets {
                 targets =
                         addresses.stream()
                                 .limit(MAX_ADDRESSES)
-                                .sorted(Comparator.comparing(InetAddress::getAddress, Arrays::compare))
+                                .sorted(
+                                        Comparator.comparing(
+                                                InetAddress::getAddress, Arrays::compare))
                                 .map(it -> new Target(url, new InetSocketAddress(it, port)))
                                 .toList();
             }
@@ -84,9 +86,9 @@ final class Targets {
         List<Target> all = new ArrayList<>();
         for (Name name : names) {
             if (!name.isAddress && !name.isAsking && nowNanos - name.askedNanos >= LOOK_UP_NANOS) {
+                context.lookUps().execute(() -> lookUp(name));
                 name.isAsking = true;
                 name.askedNanos = nowNanos;
-                context.lookUps().execute(() -> lookUp(name));
             }
             all.addAll(name.targets);
         }

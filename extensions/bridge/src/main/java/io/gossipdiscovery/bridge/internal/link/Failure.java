@@ -9,10 +9,17 @@ import java.nio.charset.StandardCharsets;
  * list. No text comes from the network.
  */
 public enum Failure {
-    OTHER_NAMES(403, "This key is for other sites.", "%s has no link to %s with this key. Compare the names of the sites"),
+    OTHER_NAMES(
+            403,
+            "This key is for other sites.",
+            "%s has no link to %s with this key. Compare the names of the sites"),
     OTHER_KEY(403, "This key is unknown.", "%s uses another key, or has no link to %s"),
-    OTHER_VERSION(400, "This version is unknown.", "%s uses another version of the link's protocol"),
-    NOT_READY(503, "This link node does not know its cluster.", "the link node of %s has just started, or is cut off from its cluster"),
+    OTHER_VERSION(
+            400, "This version is unknown.", "%s uses another version of the link's protocol"),
+    NOT_READY(
+            503,
+            "This link node does not know its cluster.",
+            "the link node of %s has just started, or is cut off from its cluster"),
     DAMAGED(400, "This poll is not valid.", "messages to or from %s are damaged"),
     REPLAYED(409, "This poll is a repetition.", "messages to or from %s are repeated on their way"),
     DISAGREES("the answers of %s do not match their hash"),

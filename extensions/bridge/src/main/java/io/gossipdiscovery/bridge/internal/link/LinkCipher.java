@@ -45,7 +45,8 @@ public final class LinkCipher {
                                 it ->
                                         new Key(
                                                 ByteBuffer.wrap(derive(it, "id")).getInt(),
-                                                ByteBuffer.wrap(derive(it, "id of " + use)).getInt(),
+                                                ByteBuffer.wrap(derive(it, "id of " + use))
+                                                        .getInt(),
                                                 new SecretKeySpec(derive(it, use), "AES")))
                         .toList();
     }

@@ -177,6 +177,20 @@ class HttpConnectionTest {
     }
 
     @Test
+    void atThePortOfLinksOnlyAnAcceptedPostEndsBeingAStranger() {
+        gate = Gate.KEY_IN_BODY;
+        EmbeddedChannel client = connect();
+        send(client, "POST /a HTTP/1.1\r\n\r\n");
+
+        for (int i = 0; i < 10; i++) {
+            send(connect(), GET);
+            send(connect(), "POST /refused HTTP/1.1\r\n\r\n");
+        }
+
+        assertThat(client.isOpen()).isTrue();
+    }
+
+    @Test
     void unreadAnswersHaveALimitOfBytesAndOfTime() {
         List<EmbeddedChannel> deaf = List.of(connect(), connect());
         for (EmbeddedChannel client : deaf) {
@@ -224,6 +238,9 @@ class HttpConnectionTest {
     }
 
     private CompletableFuture<Response> handle(Request request) {
+        if (request.path().contains("refused")) {
+            throw new Refusal(403, "No key.");
+        }
         handled.add(request);
         return request.path().contains("later")
                 ? later

@@ -1,0 +1,80 @@
+package io.gossipdiscovery.spring.bridge;
+
+import io.gossipdiscovery.bridge.BridgeSettingException;
+import io.gossipdiscovery.bridge.sites.Links;
+import io.gossipdiscovery.spring.node.GossipNode;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.SmartLifecycle;
+
+import java.util.Optional;
+
+/**
+ * Starts the application's links to other sites right after its node, and stops them right before
+ * the node leaves. The start does not wait for another site.
+ *
+ * <p>Each start reads the settings again. Thread-safe.
+ */
+public final class GossipLinks implements SmartLifecycle, AutoCloseable {
+    private final GossipNode node;
+    private final LinkProperties properties;
+    private volatile @Nullable Links links;
+
+    GossipLinks(GossipNode node, LinkProperties properties) {
+        this.node = node;
+        this.properties = properties;
+    }
+
+    /** Returns the running links, or empty if they are not running. */
+    public Optional<Links> running() {
+        return Optional.ofNullable(links);
+    }
+
+    /**
+     * Opens the port and begins to poll.
+     *
+     * @throws BridgeSettingException if a setting is wrong. The message names the property
+     */
+    @Override
+    public synchronized void start() {
+        try {
+            if (links == null && properties.isSet()) {
+                properties.check();
+                links = Links.start(node.discovery(), properties.settings().toConfig());
+            }
+        } catch (BridgeSettingException e) {
+            throw new BridgeSettingException(e.getMessage(LinkProperties::property));
+        }
+    }
+
+    /** Closes the port and ends the polls. The imports stay in the cluster. */
+    @Override
+    public synchronized void stop() {
+        running().ifPresent(Links::close);
+        links = null;
+    }
+
+    /** Does the same as {@link #stop}. */
+    @Override
+    public void close() {
+        stop();
+    }
+
+    @Override
+    public boolean isRunning() {
+        return links != null;
+    }
+
+    /**
+     * Returns false, so the links keep running while Spring pauses the context, as the node does.
+     */
+    // No @Override, because Spring Framework 6 has no pause.
+    public boolean isPauseable() {
+        return false;
+    }
+
+    @Override
+    public int getPhase() {
+        return GossipNode.PHASE + 1;
+    }
+}

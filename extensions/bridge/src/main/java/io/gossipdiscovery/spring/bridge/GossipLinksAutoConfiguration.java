@@ -1,0 +1,38 @@
+package io.gossipdiscovery.spring.bridge;
+
+import io.gossipdiscovery.spring.autoconfigure.ConditionalOnGossipDiscoveryEnabled;
+import io.gossipdiscovery.spring.node.GossipNode;
+
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
+
+/** Runs links to other sites if they are set. A child context uses those of its parent. */
+@AutoConfiguration(
+        afterName = "io.gossipdiscovery.spring.autoconfigure.GossipDiscoveryAutoConfiguration")
+@ConditionalOnClass(GossipNode.class)
+@ConditionalOnGossipDiscoveryEnabled
+@Conditional(OnLinksCondition.class)
+@ConditionalOnBean(GossipNode.class)
+public final class GossipLinksAutoConfiguration {
+    @Bean
+    @ConditionalOnMissingBean
+    GossipLinks gossipLinks(GossipNode node, Environment environment) {
+        return new GossipLinks(node, new LinkProperties(environment));
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = "io.micrometer.core.instrument.binder.MeterBinder")
+    static final class Meters {
+        @Bean
+        @ConditionalOnMissingBean
+        LinkMeters gossipLinkMeters(GossipLinks links) {
+            return new LinkMeters(links);
+        }
+    }
+}

@@ -1,0 +1,152 @@
+package io.gossipdiscovery.spring.bridge;
+
+import io.gossipdiscovery.bridge.BridgeSettingException;
+import io.gossipdiscovery.bridge.internal.SitesText;
+
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.PropertySourcesPlaceholdersResolver;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.UnboundElementsSourceFilter;
+import org.springframework.core.env.Environment;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+
+/** Reads the settings under {@code gossip.discovery.sites} as they are now. */
+final class LinkProperties {
+    private static final String PREFIX = "gossip.discovery.sites.";
+    private static final ConfigurationPropertyName ROOT =
+            ConfigurationPropertyName.of("gossip.discovery.sites");
+    private static final ConfigurationPropertyName LINKS = ROOT.append("links");
+    private static final List<String> NAMES =
+            Stream.concat(SitesText.SITE_NAMES.stream(), Stream.of("enabled", "min-instances"))
+                    .toList();
+    private static final List<String> LISTS = List.of("url", "export", "import", "fail-over");
+
+    private final Environment environment;
+
+    LinkProperties(Environment environment) {
+        this.environment = environment;
+    }
+
+    /** Returns the property for the name of a setting. */
+    static String property(String setting) {
+        return PREFIX + (SitesText.LINK_NAMES.contains(setting) ? "links[*]." : "") + setting;
+    }
+
+    /** Returns whether links are on, and any of their settings or a typo is there. */
+    boolean isSet() {
+        return Binder.get(environment).bind(PREFIX + "enabled", Boolean.class).orElseGet(() -> true)
+                && (unknown().isPresent() || !settings().isEmpty());
+    }
+
+    SitesText settings() {
+        Binder binder = Binder.get(environment);
+        Map<String, String> site = new HashMap<>();
+        SitesText.SITE_NAMES.forEach(name -> site.put(name, text(binder, PREFIX + name)));
+        return new SitesText(site, links());
+    }
+
+    /**
+     * Reads the sources down to the first one that names a site. A profile then replaces the whole
+     * list, as always in Spring, and a variable can still set one value of a link.
+     */
+    private List<Map<String, String>> links() {
+        List<ConfigurationPropertySource> sources = new ArrayList<>();
+        Set<Integer> indexes = new TreeSet<>();
+        for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
+            List<ConfigurationPropertyName> names =
+                    names(source).filter(LinkProperties::isInLink).toList();
+            sources.add(source);
+            names.forEach(name -> indexes.add(Integer.valueOf(index(name))));
+            if (names.stream().anyMatch(name -> name.equals(inLink(name, "site")))) {
+                break;
+            }
+        }
+        Binder binder = new Binder(sources, new PropertySourcesPlaceholdersResolver(environment));
+        List<Map<String, String>> links = new ArrayList<>();
+        for (int index : indexes) {
+            Map<String, String> link = new HashMap<>();
+            for (String name : SitesText.LINK_NAMES) {
+                String full = LINKS + "[" + index + "]." + name;
+                link.put(name, LISTS.contains(name) ? list(binder, full) : text(binder, full));
+            }
+            links.add(link);
+        }
+        return links;
+    }
+
+    private static String text(Binder binder, String name) {
+        return binder.bind(name, String.class).orElseGet(() -> "");
+    }
+
+    private static String list(Binder binder, String name) {
+        return String.join(
+                ",", binder.bind(name, Bindable.listOf(String.class)).orElseGet(List::of));
+    }
+
+    /**
+     * Throws if a setting does not exist. Leaves out environment variables, as Spring Boot does.
+     */
+    void check() {
+        Optional<ConfigurationPropertyName> unknown = unknown();
+        if (unknown.isPresent()) {
+            throw new BridgeSettingException(
+                    "%s is no setting. Those of %s are: %s, and for each of its links: %s."
+                            .formatted(
+                                    unknown.get(),
+                                    ROOT,
+                                    String.join(", ", NAMES),
+                                    String.join(", ", SitesText.LINK_NAMES)));
+        }
+    }
+
+    private Optional<ConfigurationPropertyName> unknown() {
+        return StreamSupport.stream(
+                        ConfigurationPropertySources.get(environment).spliterator(), false)
+                .filter(new UnboundElementsSourceFilter()::apply)
+                .flatMap(LinkProperties::names)
+                .filter(name -> !isKnown(name))
+                .findFirst();
+    }
+
+    private static Stream<ConfigurationPropertyName> names(ConfigurationPropertySource source) {
+        return source instanceof IterableConfigurationPropertySource all
+                ? all.stream().filter(ROOT::isAncestorOf)
+                : Stream.empty();
+    }
+
+    private static boolean isKnown(ConfigurationPropertyName name) {
+        if (!isInLink(name)) {
+            return NAMES.stream().map(ROOT::append).anyMatch(name::equals);
+        }
+        return SitesText.LINK_NAMES.stream().anyMatch(it -> inLink(name, it).equals(name))
+                || name.isLastElementIndexed()
+                        && LISTS.stream().anyMatch(it -> inLink(name, it).isParentOf(name));
+    }
+
+    private static boolean isInLink(ConfigurationPropertyName name) {
+        return LINKS.isAncestorOf(name) && index(name).matches("\\d{1,4}");
+    }
+
+    private static String index(ConfigurationPropertyName name) {
+        return name.getElement(LINKS.getNumberOfElements(), ConfigurationPropertyName.Form.UNIFORM);
+    }
+
+    /** Returns the name of a setting in the same link as another name. */
+    private static ConfigurationPropertyName inLink(
+            ConfigurationPropertyName name, String setting) {
+        return ConfigurationPropertyName.of(LINKS + "[" + index(name) + "]." + setting);
+    }
+}

@@ -1,0 +1,257 @@
+package io.gossipdiscovery.bridge.sites;
+
+import static io.gossipdiscovery.bridge.internal.registry.Nodes.await;
+import static io.gossipdiscovery.bridge.internal.registry.Nodes.awaitIds;
+import static io.gossipdiscovery.bridge.internal.registry.Nodes.ids;
+import static io.gossipdiscovery.bridge.sites.Proxy.post;
+import static io.gossipdiscovery.bridge.sites.Sites.awaitMore;
+import static io.gossipdiscovery.bridge.sites.Sites.awaitProblem;
+import static io.gossipdiscovery.bridge.sites.Sites.awaitState;
+import static io.gossipdiscovery.bridge.sites.Sites.count;
+import static io.gossipdiscovery.bridge.sites.Sites.hold;
+import static io.gossipdiscovery.bridge.sites.Sites.instance;
+import static io.gossipdiscovery.bridge.sites.Sites.url;
+import static io.gossipdiscovery.bridge.sites.Sites.us;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.bridge.internal.link.Answer;
+import io.gossipdiscovery.bridge.sites.Proxy.Reply;
+import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.model.SiteLink.State;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Properties;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+
+class LinkSecurityTest {
+    private static final List<String> ORDERS = List.of("orders");
+
+    @TempDir private Path folder;
+    private Sites sites;
+    private GossipDiscovery us;
+    private Links exporter;
+
+    @BeforeEach
+    void startExporter() {
+        sites = new Sites(folder);
+        us = sites.node();
+        hold(us, instance("orders", 1));
+        exporter = sites.exportOrders(us);
+    }
+
+    @AfterEach
+    void stop() {
+        sites.close();
+    }
+
+    private Reply forward(byte[] request) throws IOException {
+        return post(url(exporter), request);
+    }
+
+    /** Starts an importer of its own, and returns the check of what it says. */
+    private Runnable expect(String problem, URI url) {
+        GossipDiscovery eu = sites.node();
+        sites.importOrders(eu, url);
+        return () -> {
+            awaitProblem(eu, "us", problem);
+            assertThat(eu.held().all()).isEmpty();
+            assertThat(eu.catalog().sites().get(0).state()).isIn(State.CONNECTING, State.SILENT);
+        };
+    }
+
+    private Runnable expect(String problem, Proxy.Rule rule) throws IOException {
+        return expect(problem, sites.closing(new Proxy(rule)).url());
+    }
+
+    @Test
+    void aWrongAnswerChangesOnlyTheProblem() throws IOException {
+        String damaged = "messages to or from us are damaged";
+        String noLink = "the URL of us leads to no link port";
+        List.of(
+                        expect(damaged, it -> new Reply(200, altered(forward(it).body()))),
+                        expect(damaged, it -> forward(altered(it))),
+                        expect(
+                                damaged,
+                                it -> new Reply(200, Arrays.copyOf(forward(it).body(), 60))),
+                        expect(
+                                "us closes the connection without an answer",
+                                it -> new Reply(200, forward(it).body(), 100_000)),
+                        expect(
+                                "us has no link to eu with this key. Compare the names of the sites",
+                                reflected -> new Reply(200, reflected)),
+                        expect(noLink, it -> new Reply(200, new byte[Answer.MAX_BYTES + 1])),
+                        expect(noLink, it -> new Reply(200, bytes("<html>Welcome</html>"))),
+                        expect(noLink, it -> new Reply(302, bytes("Moved"))),
+                        expect(
+                                "the proxy in front of us reaches no link node (502, 503 or 504)",
+                                it -> new Reply(503, bytes("Busy"))),
+                        expect("us refuses connections", URI.create("http://127.0.0.1:1")))
+                .forEach(Runnable::run);
+    }
+
+    private static byte[] altered(byte[] message) {
+        message[message.length - 20] ^= 1;
+        return message;
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void recordedMessagesHaveNoEffect() throws IOException {
+        List<byte[]> requests = new CopyOnWriteArrayList<>();
+        List<Reply> answers = new CopyOnWriteArrayList<>();
+        Proxy proxy =
+                sites.closing(
+                        new Proxy(
+                                request -> {
+                                    Reply reply = forward(request);
+                                    if (reply.status() == 200) {
+                                        requests.add(request);
+                                        answers.add(reply);
+                                    }
+                                    return reply;
+                                }));
+        GossipDiscovery eu = sites.node();
+        Links importer = sites.importOrders(eu, proxy.url());
+        awaitIds(eu, "orders--us", "orders-1");
+        Reply withOrders = answers.get(0);
+        us.held().withdraw(instance("orders", 1).key());
+        awaitIds(eu, "orders--us");
+
+        proxy.rule = request -> withOrders;
+
+        awaitProblem(eu, "us", "messages to or from us are repeated on their way");
+        awaitState(eu, "us", State.SILENT);
+        assertThat(ids(eu, "orders--us")).isEmpty();
+        assertThat(count(importer, "answers.invalid")).isPositive();
+        assertThat(forward(requests.get(0)).status()).isEqualTo(409);
+        assertThat(count(exporter, "requests.replayed")).isPositive();
+        assertThat(forward(withOrders.body()).status()).isEqualTo(403);
+        assertThat(new String(requests.get(0), StandardCharsets.ISO_8859_1))
+                .doesNotContain("orders");
+
+        proxy.rule = this::forward;
+        awaitState(eu, "us", State.LINKED);
+    }
+
+    @Test
+    void aWrongKeyOrNameIsNamed() {
+        LinkConfig link =
+                LinkConfig.of("us", sites.file(Sites.newKey()))
+                        .withUrls(List.of(url(exporter)))
+                        .withImport(ORDERS);
+        GossipDiscovery eu = sites.node();
+        GossipDiscovery ap = sites.node();
+        sites.start(eu, SitesConfig.of("eu").withLink(link));
+        sites.start(
+                ap,
+                SitesConfig.of("ap").withLink(sites.link("us", url(exporter)).withImport(ORDERS)));
+
+        awaitProblem(eu, "us", "us uses another key, or has no link to eu");
+        awaitProblem(
+                ap, "us", "us has no link to ap with this key. Compare the names of the sites");
+        assertThat(count(exporter, "requests.denied")).isPositive();
+        assertThat(count(exporter, "requests.answered")).isZero();
+    }
+
+    @Test
+    void aKeyChangesWhileTheLinkRuns() throws IOException {
+        String old = sites.key;
+        String next = Sites.newKey();
+        Path here = sites.file(old, next);
+        Path there = sites.file(next, old);
+        Links rotating = sites.start(us, us(LinkConfig.of("eu", there).withExport(ORDERS)));
+        List<Integer> keyIds = new CopyOnWriteArrayList<>();
+        Proxy.Rule rule =
+                request -> {
+                    keyIds.add(Arrays.hashCode(Arrays.copyOf(request, 5)));
+                    return post(url(rotating), request);
+                };
+        URI url = sites.closing(new Proxy(rule)).url();
+        GossipDiscovery eu = sites.node();
+        LinkConfig link = LinkConfig.of("us", here).withUrls(List.of(url)).withImport(ORDERS);
+        Links importer = sites.start(eu, SitesConfig.of("eu").withLink(link));
+        awaitState(eu, "us", State.LINKED);
+
+        Sites.write(here, next, old);
+        await().until(() -> keyIds.stream().distinct().count() == 2);
+        Sites.write(here, next);
+        Sites.write(there, next);
+        awaitMore(importer, "polls.answered", 2);
+
+        assertThat(count(rotating, "requests.denied")).isZero();
+        assertThat(count(importer, "answers.invalid")).isZero();
+        expect("us uses another key, or has no link to eu", url(rotating)).run();
+    }
+
+    @Test
+    void aKeyServesOnlyOnePair() {
+        GossipConfig config = GossipConfig.local().security(it -> it.withKeys(List.of(sites.key)));
+        GossipDiscovery encrypted = sites.closing(GossipDiscovery.start(config));
+        SitesConfig one = SitesConfig.of("eu").withLink(sites.link("us"));
+
+        assertThatThrownBy(() -> sites.start(encrypted, one))
+                .hasMessageStartingWith("key-file of the link to us has a key of this cluster");
+        assertThatThrownBy(() -> sites.start(us, one.withLink(sites.link("ap"))))
+                .hasMessageStartingWith("key-file of the link to ap has a key of the link to us");
+    }
+
+    @Test
+    void httpsNeedsATrustedCertificateForTheHost() throws Exception {
+        Path store = folder.resolve("store.p12");
+        List<String> keytool = new ArrayList<>();
+        keytool.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
+        keytool.addAll(
+                List.of("-genkeypair -keyalg EC -dname CN=localhost -storepass secret".split(" ")));
+        keytool.addAll(List.of("-keystore", store.toString()));
+        assertThat(new ProcessBuilder(keytool).start().waitFor()).isZero();
+        char[] password = "secret".toCharArray();
+        KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
+        keys.init(KeyStore.getInstance(store.toFile(), password), password);
+        SSLContext tls = SSLContext.getInstance("TLS");
+        tls.init(keys.getKeyManagers(), null, null);
+        HttpsServer server = HttpsServer.create();
+        server.setHttpsConfigurator(new HttpsConfigurator(tls));
+        Proxy proxy = sites.closing(new Proxy(server, this::forward));
+        String problem = "TLS with us fails. Check the URL and the certificate";
+
+        Runnable untrusted = expect(problem, proxy.url("https://localhost"));
+        Properties before = (Properties) System.getProperties().clone();
+        try {
+            System.setProperty("javax.net.ssl.trustStore", store.toString());
+            System.setProperty("javax.net.ssl.trustStorePassword", "secret");
+            Runnable otherHost = expect(problem, proxy.url("https://127.0.0.1"));
+            GossipDiscovery eu = sites.node();
+            sites.importOrders(eu, proxy.url("https://localhost"));
+
+            awaitIds(eu, "orders--us", "orders-1");
+            untrusted.run();
+            otherHost.run();
+        } finally {
+            System.setProperties(before);
+        }
+    }
+}

@@ -1,0 +1,105 @@
+package io.gossipdiscovery.bridge.sites;
+
+import static io.gossipdiscovery.bridge.internal.registry.Nodes.await;
+import static io.gossipdiscovery.bridge.internal.registry.Nodes.awaitIds;
+import static io.gossipdiscovery.bridge.internal.registry.Nodes.ids;
+import static io.gossipdiscovery.bridge.internal.registry.Nodes.instances;
+import static io.gossipdiscovery.bridge.sites.Sites.awaitMore;
+import static io.gossipdiscovery.bridge.sites.Sites.hold;
+import static io.gossipdiscovery.bridge.sites.Sites.instance;
+import static io.gossipdiscovery.bridge.sites.Sites.site;
+import static io.gossipdiscovery.bridge.sites.Sites.url;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.bridge.internal.registry.Nodes;
+import io.gossipdiscovery.catalog.Site;
+import io.gossipdiscovery.model.Instance;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Each link node of eu polls an exporter of its own, so a test can make these disagree. */
+class TwoLinkNodesTest {
+    private static final String ORDERS = "orders--us";
+
+    private Sites sites;
+    private GossipDiscovery caller;
+    private End one;
+    private End two;
+
+    private record End(GossipDiscovery exporter, GossipDiscovery node, Links links) {}
+
+    @BeforeEach
+    void start(@TempDir Path folder) {
+        sites = new Sites(folder);
+        Nodes eu = sites.cluster();
+        caller = eu.start();
+        one = end(eu);
+        two = end(eu);
+        await().until(() -> site(caller, "us").map(Site::workingLinks).orElse(0) == 2);
+    }
+
+    private End end(Nodes eu) {
+        GossipDiscovery exporter = sites.node();
+        hold(exporter, instance("orders", 1), instance("orders", 2));
+        GossipDiscovery node = eu.start();
+        return new End(exporter, node, sites.importOrders(node, url(sites.exportOrders(exporter))));
+    }
+
+    @AfterEach
+    void stop() {
+        sites.close();
+    }
+
+    @Test
+    void eitherNodeCanBeKilled() {
+        Set<Integer> sizes = ConcurrentHashMap.newKeySet();
+        caller.watch(catalog -> sizes.add(catalog.all(ORDERS).size()));
+        assertThat(one.node.held().all()).hasSize(2).isEqualTo(two.node.held().all());
+
+        one.node.close();
+        await().until(() -> site(caller, "us").orElseThrow().workingLinks() == 1);
+        await().until(() -> !sizes.isEmpty());
+
+        assertThat(sizes).containsExactly(2);
+        assertThat(caller.route(ORDERS).isFallback()).isFalse();
+        two.exporter.held().withdraw(instance("orders", 2).key());
+        awaitIds(caller, ORDERS, "orders-1");
+    }
+
+    @Test
+    void theCatalogComesToRestIfExportersDisagree() {
+        one.exporter.held().withdraw(instance("orders", 2).key());
+        hold(one.exporter, instance("orders", 1).withVersion("one"), instance("orders", 3));
+        // The first node has withdrawn orders-2. The second one still gets it, and holds it again.
+        await().until(() -> Sites.count(two.links, "imports.repaired") > 0);
+        awaitIds(caller, ORDERS, "orders-1", "orders-2", "orders-3");
+        await().until(() -> instances(caller, ORDERS).get(0).version().equals("one"));
+
+        await().pollInSameThread()
+                .until(
+                        () -> {
+                            var before = caller.catalog().all(ORDERS);
+                            awaitMore(two.links, "polls.answered", 3);
+                            return before.equals(caller.catalog().all(ORDERS));
+                        });
+        assertThat(ids(caller, ORDERS)).hasSize(3);
+
+        one.links.close();
+
+        List<Instance> ofTwo =
+                List.of(
+                        instance("orders", 1).withService(ORDERS),
+                        instance("orders", 2).withService(ORDERS));
+        await().until(() -> instances(caller, ORDERS), ofTwo::equals);
+    }
+}

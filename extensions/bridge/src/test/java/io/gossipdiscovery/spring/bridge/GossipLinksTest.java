@@ -1,0 +1,186 @@
+package io.gossipdiscovery.spring.bridge;
+
+import static io.gossipdiscovery.bridge.internal.registry.Nodes.await;
+import static io.gossipdiscovery.bridge.internal.registry.Nodes.awaitIds;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.bridge.internal.registry.Nodes;
+import io.gossipdiscovery.bridge.sites.LinkConfig;
+import io.gossipdiscovery.bridge.sites.Links;
+import io.gossipdiscovery.bridge.sites.SitesConfig;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.spring.autoconfigure.GossipDiscoveryAutoConfiguration;
+import io.gossipdiscovery.spring.node.GossipNode;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+class GossipLinksTest {
+    private static final String SITES = "gossip.discovery.sites.";
+
+    private static ApplicationContextRunner runner(String... settings) {
+        return new ApplicationContextRunner()
+                .withConfiguration(
+                        AutoConfigurations.of(
+                                GossipDiscoveryAutoConfiguration.class,
+                                GossipLinksAutoConfiguration.class))
+                .withPropertyValues(Stream.of(settings).map(SITES::concat).toArray(String[]::new));
+    }
+
+    @Test
+    void propertiesMakeALinkThatFollowsTheContext(@TempDir Path folder) throws IOException {
+        Path key = Files.writeString(folder.resolve("key"), "A".repeat(43) + "=");
+        LinkConfig link = LinkConfig.of("eu", key).withExport(List.of("orders"));
+        try (Nodes nodes = new Nodes()) {
+            GossipDiscovery us = nodes.start();
+            us.register(Instance.of("orders", "orders-1", "192.0.2.1", 80));
+            try (Links exporter =
+                    Links.start(us, SitesConfig.of("us").withListen("0").withLink(link))) {
+                runner(
+                                "name=eu",
+                                "links[0].site=us",
+                                "links[0].url=http://127.0.0.1:"
+                                        + exporter.address().orElseThrow().getPort(),
+                                "links[0].keyFile=" + key,
+                                "links[0].fail-over[0]=orders")
+                        .run(GossipLinksTest::importsOrders);
+            }
+        }
+    }
+
+    private static void importsOrders(ConfigurableApplicationContext context) throws Exception {
+        GossipDiscovery node = context.getBean(GossipNode.class).discovery();
+        SimpleMeterRegistry meters = new SimpleMeterRegistry();
+        context.getBean(LinkMeters.class).bindTo(meters);
+
+        awaitIds(node, "orders--us", "orders-1");
+        await().until(
+                        () ->
+                                meters.get("gossip.links.polls.answered").functionCounter().count()
+                                        > 0);
+        assertThat(node.diagnostics().compareSettings(Duration.ofSeconds(30)).get().toString())
+                .doesNotContain("sites", "http://");
+
+        context.stop();
+        assertThat(context.getBean(GossipLinks.class).running()).isEmpty();
+        context.start();
+        awaitIds(context.getBean(GossipNode.class).discovery(), "orders--us", "orders-1");
+    }
+
+    @Test
+    void variablesSetLinksOrSingleValues() {
+        Map<String, Object> file =
+                Map.of(
+                        SITES + "name", "eu",
+                        SITES + "links[0].site", "us",
+                        SITES + "links[0].url", "http://a",
+                        SITES + "links[1].site", "ap",
+                        SITES + "links[1].key-file", "two");
+        String links = "GOSSIP_DISCOVERY_SITES_LINKS_";
+
+        SitesConfig mixed =
+                config(file, Map.of(links + "0_KEYFILE", "one", links + "0_FAILOVER", "a,b"));
+        SitesConfig replaced =
+                config(
+                        file,
+                        Map.of(
+                                links + "0_SITE",
+                                "sa",
+                                links + "0_KEYFILE",
+                                "k",
+                                links + "0_IMPORT_0",
+                                "c",
+                                links + "0_URL",
+                                "http://b"));
+
+        assertThat(mixed.links()).map(it -> it.keyFile().toString()).containsExactly("one", "two");
+        assertThat(mixed.links().get(0).failOver()).containsExactly("a", "b");
+        assertThat(replaced.links()).map(LinkConfig::site).containsExactly("sa");
+        assertThat(replaced.links().get(0).imports()).containsExactly("c");
+        assertThat(replaced.links().get(0).urls()).containsExactly(URI.create("http://b"));
+    }
+
+    @Test
+    void aLinkOfAProfileInheritsNothingFromTheLinkThatItReplaces() {
+        SitesConfig config =
+                config(
+                        Map.of(
+                                SITES + "name", "eu",
+                                SITES + "listen", "0",
+                                SITES + "links[0].site", "us",
+                                SITES + "links[0].export", "secret"),
+                        Map.of(
+                                "GOSSIP_DISCOVERY_SITES_LINKS_0_SITE", "partner",
+                                "GOSSIP_DISCOVERY_SITES_LINKS_0_KEYFILE", "k"));
+
+        assertThat(config.links().get(0).exports()).isEmpty();
+    }
+
+    private static SitesConfig config(Map<String, Object> file, Map<String, Object> variables) {
+        StandardEnvironment environment = new StandardEnvironment();
+        String name = StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
+        environment
+                .getPropertySources()
+                .replace(name, new SystemEnvironmentPropertySource(name, variables));
+        environment.getPropertySources().addLast(new MapPropertySource("file", file));
+        return new LinkProperties(environment).settings().toConfig();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "min-instances=6",
+                "name=eu;links[0].site=us;enabled=false",
+                "name=eu;links[0].site=us;listen=0.0.0.0:7950",
+                "name=eu;links[0].site=us;links[1].url=http://link.us.example.com"
+            })
+    void aTestRunsNoLinkOfProduction(String settings) {
+        runner(settings.split(";"))
+                .run(
+                        context ->
+                                assertThat(context.getBeansOfType(GossipLinks.class).values())
+                                        .noneMatch(GossipLinks::isRunning));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "links[0].exports=a|gossip.discovery.sites.links[0].exports is no setting",
+                "adress=a|gossip.discovery.sites.adress is no setting",
+                "links[0].export=a|but gossip.discovery.sites.listen is not set",
+                "address=eu|gossip.discovery.sites.address is wrong. Write one such as https://{service}.",
+                "listen=0|Cannot read gossip.discovery.sites.links[*].key-file of the link to us"
+            })
+    void aWrongSettingStopsTheStart(String setting, String message) {
+        runner("name=eu", "links[0].site=us", "links[0].key-file=/secret", setting)
+                .run(
+                        context ->
+                                assertThat(context)
+                                        .getFailure()
+                                        .rootCause()
+                                        .hasMessageContaining(message)
+                                        .hasMessageNotContaining("secret"));
+    }
+}
