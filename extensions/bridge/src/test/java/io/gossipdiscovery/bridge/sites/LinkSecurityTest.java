@@ -29,6 +29,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 import java.io.IOException;
 import java.net.URI;
@@ -120,6 +122,7 @@ class LinkSecurityTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void recordedMessagesHaveNoEffect() throws IOException {
         List<byte[]> requests = new CopyOnWriteArrayList<>();
         List<Reply> answers = new CopyOnWriteArrayList<>();
@@ -178,6 +181,7 @@ class LinkSecurityTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void aKeyChangesWhileTheLinkRuns() throws IOException {
         String old = sites.key;
         String next = Sites.newKey();
@@ -220,6 +224,7 @@ class LinkSecurityTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void httpsNeedsATrustedCertificateForTheHost() throws Exception {
         Path store = folder.resolve("store.p12");
         List<String> keytool = new ArrayList<>();

@@ -33,6 +33,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -178,6 +180,7 @@ class LinksTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void anImportWithTheAddressOfALocalInstanceIsLeftOut() {
         hold(us, instance("orders", 2));
         sites.importOrders(eu, url(sites.exportOrders(us)));
@@ -213,6 +216,7 @@ class LinksTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void anExporterThatFindsNoMemberRemovesNothing() {
         Links first = sites.exportOrders(us);
         GossipConfig config = GossipConfig.local().cluster("lonely").bind("127.0.0.1", 0);

@@ -21,6 +21,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -77,6 +79,7 @@ class TwoLinkNodesTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void theCatalogComesToRestIfExportersDisagree() {
         one.exporter.held().withdraw(instance("orders", 2).key());
         hold(one.exporter, instance("orders", 1).withVersion("one"), instance("orders", 3));
