@@ -22,8 +22,8 @@ public final class SharedMetadata {
                             "_eureka|@class",
                             // Consul's tags, from which proxies make routes for any host
                             "tag\\.\\d+|traefik[._-].*",
-                            // a larger share of the calls. Two sites may have zones of one name
-                            "weight|zone",
+                            // a larger share of the calls
+                            "weight",
                             // settings of a gateway's route, and of a gRPC client
                             "(connect|response)-timeout|grpc_service_config"),
                     Pattern.CASE_INSENSITIVE);

@@ -51,7 +51,6 @@ class ImportCheckTest {
                         "_eureka",
                         "tag.0",
                         "weight",
-                        "zone",
                         "user.password")) {
             metadata.put(name, "x");
         }
