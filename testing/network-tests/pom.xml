@@ -28,6 +28,10 @@
             <groupId>io.gossipdiscovery</groupId>
             <artifactId>gossip-discovery-core</artifactId>
         </dependency>
+        <dependency>
+            <groupId>io.gossipdiscovery</groupId>
+            <artifactId>gossip-discovery-bridge</artifactId>
+        </dependency>
         <!-- Prints the errors that nodes log. -->
         <dependency>
             <groupId>org.slf4j</groupId>
@@ -43,6 +47,25 @@
             <groupId>org.assertj</groupId>
             <artifactId>assertj-core</artifactId>
             <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.yaml</groupId>
+            <artifactId>snakeyaml</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <!-- Maven must build gossip.jar first. Nothing of it is on our class path. -->
+        <dependency>
+            <groupId>io.gossipdiscovery</groupId>
+            <artifactId>gossip-discovery-cli</artifactId>
+            <version>${project.version}</version>
+            <type>pom</type>
+            <scope>test</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
         </dependency>
     </dependencies>
 

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** A process that reads commands from its standard input, one per line, and prints lines. */
 public final class ChildProcess implements AutoCloseable {
@@ -36,6 +37,18 @@ public final class ChildProcess implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /**
+     * Starts a program that does not read its input. It ends at {@link #end}, or when this JVM
+     * ends. If it leads a process group, so does the group. Its standard error is part of its
+     * output.
+     */
+    public static ChildProcess startGuarded(List<String> command, Consumer<String> output) {
+        String guard = "\"$@\" 2>&1 & read line; kill -s KILL -- -$! $! 2>/dev/null; wait";
+        return start(
+                Stream.concat(Stream.of("sh", "-c", guard, "sh"), command.stream()).toList(),
+                output);
     }
 
     /** Returns the path of the JVM that runs this process. */

@@ -112,21 +112,27 @@ public final class Namespace implements AutoCloseable {
         return all;
     }
 
-    String runOrFail(String input, List<String> command) {
+    /** Runs a command in this namespace, and returns its output. */
+    public String runOrFail(String input, List<String> command) {
         return Shell.runOrFail(input, inside(command));
     }
 
-    /** Returns the traffic since the namespace was created. */
+    /** Returns the traffic on loopback since the namespace was created. */
     public Traffic traffic() {
+        return received("lo");
+    }
+
+    /** Returns what a device has received. Only loopback leaves out the headers of Ethernet. */
+    public Traffic received(String device) {
         try {
-            // The line of loopback begins with "lo: bytes packets"
+            // The line of a device begins with "name: bytes packets"
             for (String line : Files.readAllLines(Path.of("/proc/" + keeper.pid() + "/net/dev"))) {
-                if (line.strip().startsWith("lo:")) {
+                if (line.strip().startsWith(device + ":")) {
                     String[] numbers = line.strip().split("[: ]+");
                     return new Traffic(Long.parseLong(numbers[1]), Long.parseLong(numbers[2]));
                 }
             }
-            throw new IllegalStateException("The namespace has no loopback device");
+            throw new IllegalStateException("The namespace has no device " + device);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

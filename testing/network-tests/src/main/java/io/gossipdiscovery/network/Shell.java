@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Runs tools of the operating system. */
-final class Shell {
+public final class Shell {
     /** {@code nft} and {@code ip} are often missing in the PATH of users other than root. */
     private static final List<String> ADDITIONAL_PATHS =
             List.of("/usr/sbin", "/sbin", "/usr/bin", "/bin");
@@ -24,7 +24,7 @@ final class Shell {
      */
     record Result(int exitCode, String output) {}
 
-    static Optional<Path> find(String tool) {
+    public static Optional<Path> find(String tool) {
         Stream<String> path = Stream.of(System.getenv().getOrDefault("PATH", "").split(":"));
         return Stream.concat(path, ADDITIONAL_PATHS.stream())
                 .filter(directory -> !directory.isEmpty())
@@ -34,7 +34,7 @@ final class Shell {
     }
 
     /** Returns the path of a tool that must be installed. */
-    static String tool(String name) {
+    public static String tool(String name) {
         return find(name)
                 .orElseThrow(() -> new IllegalStateException(name + " is not installed"))
                 .toString();

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.network;
 
+import io.gossipdiscovery.network.sites.Wan;
+
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -10,6 +12,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Skips a test class and prints a warning if this machine cannot create network namespaces. With
@@ -18,17 +21,26 @@ import java.util.Optional;
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(RequiresNamespaces.Condition.class)
-@interface RequiresNamespaces {
+public @interface RequiresNamespaces {
+    /** Whether the tests also need wires between namespaces. */
+    boolean wires() default false;
+
+    /** Further programs that the tests need. */
+    String[] programs() default {};
+
     /** Checks the machine once for all test classes. */
     final class Condition implements ExecutionCondition {
         private static final Optional<String> MISSING = Namespace.missing();
 
         @Override
         public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-            if (MISSING.isEmpty()) {
+            RequiresNamespaces needs =
+                    context.getRequiredTestClass().getAnnotation(RequiresNamespaces.class);
+            Optional<String> missing = MISSING.or(() -> missing(needs));
+            if (missing.isEmpty()) {
                 return ConditionEvaluationResult.enabled("Network namespaces work");
             }
-            String reason = "Skipped " + context.getDisplayName() + ": " + MISSING.get();
+            String reason = "Skipped " + context.getDisplayName() + ": " + missing.get();
             if (Boolean.getBoolean("network.required")) {
                 throw new IllegalStateException(reason);
             }
@@ -36,6 +48,14 @@ import java.util.Optional;
                 System.err.println("\n*** " + reason + "\n");
             }
             return ConditionEvaluationResult.disabled(reason);
+        }
+
+        private static Optional<String> missing(RequiresNamespaces needs) {
+            return Stream.of(needs.programs())
+                    .filter(program -> Shell.find(program).isEmpty())
+                    .map(program -> program + " not installed")
+                    .findFirst()
+                    .or(() -> needs.wires() ? Wan.missing() : Optional.empty());
         }
     }
 }

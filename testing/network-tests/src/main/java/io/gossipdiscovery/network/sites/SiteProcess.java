@@ -1,0 +1,193 @@
+package io.gossipdiscovery.network.sites;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.HttpServer;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.bridge.sites.LinkConfig;
+import io.gossipdiscovery.bridge.sites.Links;
+import io.gossipdiscovery.bridge.sites.SitesConfig;
+import io.gossipdiscovery.catalog.Site;
+import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.model.Instance;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+
+/**
+ * The main class of a JVM with nodes of one site. It prints each {@link Fact}, and reads one
+ * command per line. Commands run at the same time, so each has an id, which its answer repeats. The
+ * process ends at the end of its input.
+ *
+ * <pre>
+ * start NODE                       starts a node, whose web server answers with the site's name
+ * link NODE LINK...                makes it a link node, see {@link Sites#link}
+ * register NODE SERVICE NEEDED     registers the web server, with min-instances
+ * deregister NODE SERVICE
+ * call NODE SERVICE                calls the first instance of the route
+ * http METHOD URL [BODY]           answers the status and the body
+ * proxy HOST URL                   starts a {@link HostileProxy}
+ * proxy-mode MODE
+ * proxy-count                      answers the number of answers in this mode
+ * </pre>
+ */
+final class SiteProcess {
+    static final String ANSWER = "answer";
+    static final String ERROR = "error";
+
+    private final String site;
+    private final String network;
+    private final GossipConfig config;
+    private final Map<String, GossipDiscovery> nodes = new ConcurrentHashMap<>();
+    private final HostileProxy proxy = new HostileProxy();
+
+    /** Event loops report facts, and must not wait for the output. */
+    private final Executor printer = Executors.newSingleThreadExecutor();
+
+    private SiteProcess(String site, String network, String cluster, boolean isPatient) {
+        this.site = site;
+        this.network = network;
+        GossipConfig lan =
+                GossipConfig.lan()
+                        .cluster(cluster)
+                        .key(Sites.key(site))
+                        .seeds(network + "1:7946", network + "3:7946");
+        config =
+                isPatient
+                        ? lan.probe(
+                                lan.probe()
+                                        .withInterval(Duration.ofMillis(2_500))
+                                        .withTimeout(Duration.ofMillis(800)))
+                        : lan;
+    }
+
+    /** The arguments are the site, the start of its addresses, the cluster, and "is patient". */
+    public static void main(String[] args) throws IOException {
+        var process = new SiteProcess(args[0], args[1], args[2], Boolean.parseBoolean(args[3]));
+        Executor commands = Executors.newCachedThreadPool();
+        new BufferedReader(new InputStreamReader(System.in, UTF_8))
+                .lines()
+                .map(line -> line.split(" "))
+                .forEach(words -> commands.execute(() -> process.answer(words)));
+        Runtime.getRuntime().halt(0);
+    }
+
+    private void answer(String[] words) {
+        String kind = ANSWER;
+        String text;
+        try {
+            text = run(Arrays.copyOfRange(words, 1, words.length));
+        } catch (IOException | RuntimeException e) {
+            kind = ERROR;
+            text = e.toString();
+        }
+        print(String.join(Fact.SEPARATOR, kind, words[0], text.replaceAll("\\s+", " ")));
+    }
+
+    private String run(String[] words) throws IOException {
+        switch (words[0]) {
+            case "start" -> start(words[1]);
+            case "link" -> link(words[1], List.of(words).subList(2, words.length));
+            case "register" ->
+                    node(words[1])
+                            .register(
+                                    instance(words[1], words[2])
+                                            .withMetadata(Map.of(Site.MIN_INSTANCES, words[3])));
+            case "deregister" -> node(words[1]).deregister(instance(words[1], words[2]));
+            case "call" -> {
+                Instance first = node(words[1]).route(words[2]).instances().get(0);
+                return http("GET", "http://" + first.host() + ":" + first.port() + "/", "");
+            }
+            case "http" -> {
+                return http(words[1], words[2], words.length > 3 ? words[3] : "");
+            }
+            case "proxy" -> proxy.start(words[1], URI.create(words[2]));
+            case "proxy-mode" -> proxy.setMode(HostileProxy.Mode.valueOf(words[1]));
+            case "proxy-count" -> {
+                return "" + proxy.count();
+            }
+            default -> throw new IllegalArgumentException(words[0]);
+        }
+        return "";
+    }
+
+    private void start(String node) throws IOException {
+        var server = HttpServer.create(new InetSocketAddress(network + node, Wan.SERVICE_PORT), 0);
+        server.createContext(
+                "/",
+                exchange -> {
+                    try (exchange) {
+                        exchange.sendResponseHeaders(200, site.length());
+                        exchange.getResponseBody().write(site.getBytes(UTF_8));
+                    }
+                });
+        server.start();
+        var reporter = new FactReporter(site, Integer.parseInt(node), fact -> print(fact.line()));
+        GossipDiscovery discovery = RunningNode.start(config.bind(network + node, 7946), reporter);
+        reporter.watch(discovery);
+        nodes.put(node, discovery);
+    }
+
+    private void link(String node, List<String> links) {
+        SitesConfig sites = SitesConfig.of(site).withListen(network + node + ":" + Wan.LINK_PORT);
+        for (String link : links) {
+            String[] parts = link.split(";", -1);
+            sites =
+                    sites.withLink(
+                            LinkConfig.of(parts[0], Path.of(parts[1]))
+                                    .withUrls(list(parts[2]).stream().map(URI::create).toList())
+                                    .withExport(list(parts[3]))
+                                    .withImport(list(parts[4]))
+                                    .withFailOver(list(parts[5])));
+        }
+        Links.start(node(node), sites);
+    }
+
+    private static List<String> list(String text) {
+        return text.isEmpty() ? List.of() : List.of(text.split(","));
+    }
+
+    private GossipDiscovery node(String node) {
+        return Objects.requireNonNull(nodes.get(node), () -> "Node " + node + " does not run");
+    }
+
+    private Instance instance(String node, String service) {
+        return Instance.of(service, service + "-" + node, network + node, Wan.SERVICE_PORT);
+    }
+
+    private static String http(String method, String url, String body) throws IOException {
+        var connection = (HttpURLConnection) URI.create(url).toURL().openConnection();
+        connection.setRequestMethod(method);
+        connection.setConnectTimeout(30_000);
+        connection.setReadTimeout(120_000);
+        if (!body.isEmpty()) {
+            connection.setDoOutput(true);
+            connection.getOutputStream().write(body.getBytes(UTF_8));
+        }
+        int status = connection.getResponseCode();
+        try (InputStream in =
+                status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
+            return status + " " + (in == null ? "" : new String(in.readAllBytes(), UTF_8));
+        }
+    }
+
+    private void print(String line) {
+        printer.execute(() -> System.out.println(line));
+    }
+}
