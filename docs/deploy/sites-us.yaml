@@ -1,0 +1,153 @@
+# The link of the site "us" to the site "eu", which is another Kubernetes cluster. Apply it beside kubernetes.yaml.
+# sites-eu.yaml is the other side. Pods of one cluster need not reach those of the other: calls go through its Ingress.
+#
+# First create one key for the link, and give it to both clusters. It is not the key of either cluster:
+#   openssl rand -base64 32 > eu-us
+#   kubectl --context eu create secret generic link-eu-us --from-file=key=eu-us
+#   kubectl --context us create secret generic link-eu-us --from-file=key=eu-us
+# Then let link.us.example.com resolve to the Service shop-link, and orders.us.example.com to the Ingress.
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: shop-link
+spec:
+  replicas: 2
+  minReadySeconds: 10    # the new pod must have its imports before the next old one stops
+  selector:
+    matchLabels:
+      app: shop-link
+  strategy:
+    rollingUpdate:
+      maxSurge: 0        # with only two machines, a third pod would find no place
+      maxUnavailable: 1
+  template:
+    metadata:
+      labels:
+        app: shop-link
+        gossip-cluster: shop
+    spec:
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels:
+                  app: shop-link
+      securityContext:
+        fsGroup: 1000    # lets the agent read the key files, whatever its user
+      containers:
+        - name: agent
+          image: example/gossip:1    # your image with Java 17 and /gossip.jar
+          command: [java, -Xmx96m, -XX:+UseSerialGC, -jar, /gossip.jar]
+          args:
+            - agent
+            - --cluster=shop
+            - --bind=$(POD_IP)
+            - --bind-port=7946
+            - --seed=dns:shop-gossip
+            - --key-file=/etc/gossip/key
+            - --site=us
+            - --site-listen=$(POD_IP):7950
+            - --site-address=http://{service}.us.example.com    # use https unless the network between the sites is private
+            - --link=eu
+            - --url=http://link.eu.example.com:7950
+            - --link-key-file=/etc/link-eu-us/key
+            - --export=orders
+            - --fail-over=orders
+          env:
+            - name: POD_IP
+              valueFrom:
+                fieldRef:
+                  fieldPath: status.podIP
+          volumeMounts:
+            - name: gossip-key
+              mountPath: /etc/gossip
+              readOnly: true
+            - name: link-key
+              mountPath: /etc/link-eu-us
+              readOnly: true
+          ports:
+            - name: link
+              containerPort: 7950
+            - name: gossip-udp
+              protocol: UDP
+              containerPort: 7946
+            - name: gossip-tcp
+              protocol: TCP
+              containerPort: 7946
+          # No probe depends on the other site. Otherwise each site would wait for the other.
+          startupProbe:
+            tcpSocket:
+              port: link
+            periodSeconds: 2
+            failureThreshold: 60
+          livenessProbe:
+            tcpSocket:
+              port: link
+          readinessProbe:
+            tcpSocket:
+              port: link
+            periodSeconds: 5
+      volumes:
+        - name: gossip-key
+          secret:
+            secretName: shop-gossip
+            defaultMode: 0440
+        - name: link-key
+          secret:
+            secretName: link-eu-us
+            defaultMode: 0440
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: shop-link
+spec:
+  minAvailable: 1
+  selector:
+    matchLabels:
+      app: shop-link
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: shop-link
+spec:
+  type: LoadBalancer
+  selector:
+    app: shop-link
+  ports:
+    - name: link
+      port: 7950
+      targetPort: link
+---
+# The Ingress leads only to pods of this cluster, so a call cannot circle between the sites.
+apiVersion: v1
+kind: Service
+metadata:
+  name: orders
+spec:
+  selector:
+    app: orders
+  ports:
+    - name: http
+      port: 80
+      targetPort: http
+---
+# This opens orders to everybody who can reach the Ingress. The link's key does not protect calls.
+apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata:
+  name: orders
+spec:
+  rules:
+    - host: orders.us.example.com
+      http:
+        paths:
+          - path: /
+            pathType: Prefix
+            backend:
+              service:
+                name: orders
+                port:
+                  name: http
