@@ -33,6 +33,11 @@
             <groupId>io.gossipdiscovery</groupId>
             <artifactId>network-tests</artifactId>
         </dependency>
+        <dependency>
+            <groupId>io.gossipdiscovery</groupId>
+            <artifactId>simulator</artifactId>
+            <version>${project.version}</version>
+        </dependency>
         <!-- Maven must build its boot jars first. Nothing of it is on our class path. -->
         <dependency>
             <groupId>io.gossipdiscovery</groupId>

@@ -19,6 +19,7 @@ import io.gossipdiscovery.bench.micro.MicroBenchmarks;
 import io.gossipdiscovery.bench.report.Benchmark;
 import io.gossipdiscovery.bench.report.Row;
 import io.gossipdiscovery.bench.sick.SickInstance;
+import io.gossipdiscovery.bench.sites.SiteBenchmarks;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -75,6 +76,7 @@ public final class Benchmarks {
         all.put("cost-extracted", List.of(new StarterCost(Launch.EXTRACTED)));
         all.put("cost-cds", List.of(new StarterCost(Launch.CDS)));
         all.put("cost-aot-cache", List.of(new StarterCost(Launch.AOT_CACHE)));
+        all.putAll(SiteBenchmarks.byName());
         all.put("micro", List.of(new MicroBenchmarks()));
         return all;
     }
@@ -138,7 +140,7 @@ public final class Benchmarks {
     private static boolean matches(String name, String known) {
         return name.equals("all")
                 || name.equals(known)
-                || name.equals("compare") && known.startsWith(name);
+                || Set.of("compare", "sites").contains(name) && known.startsWith(name);
     }
 
     /** Other programs on the machine influence the results. */

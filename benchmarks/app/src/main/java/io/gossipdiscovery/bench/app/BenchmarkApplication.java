@@ -9,7 +9,7 @@ import org.springframework.cloud.client.loadbalancer.LoadBalanced;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.env.Environment;
-import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.client.RestClient;
 
@@ -34,7 +34,7 @@ public class BenchmarkApplication {
         return configurer.configure(RestClient.builder());
     }
 
-    @GetMapping("/port")
+    @RequestMapping("/port")
     String port() {
         return environment.getRequiredProperty("local.server.port");
     }

@@ -1,0 +1,5 @@
+/** Measures links between sites: faults, fail-over under load, and the size of a cell. */
+@NullMarked
+package io.gossipdiscovery.bench.sites;
+
+import org.jspecify.annotations.NullMarked;
