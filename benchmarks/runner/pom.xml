@@ -26,6 +26,8 @@
         <!-- For the benchmark "sick": names of faults, separated by commas. If empty, all of them. -->
         <bench.faults/>
         <bench.seed>1</bench.seed>
+        <!-- For the benchmark "sites-calls": calls in a second. -->
+        <bench.rate>200</bench.rate>
     </properties>
 
     <dependencies>
@@ -163,6 +165,7 @@
                                         <argument>-Dbench.repeat=${bench.repeat}</argument>
                                         <argument>-Dbench.faults=${bench.faults}</argument>
                                         <argument>-Dbench.seed=${bench.seed}</argument>
+                                        <argument>-Dbench.rate=${bench.rate}</argument>
                                         <argument>-Djava.awt.headless=true</argument>
                                         <argument>-classpath</argument>
                                         <classpath/>

@@ -56,7 +56,7 @@ final class FailOverCalls implements Benchmark {
                     CALLER,
                     "spring.application.name=shop",
                     "bench.service=orders",
-                    "bench.calls-per-second=200",
+                    "bench.calls-per-second=" + Integer.getInteger("bench.rate", 200),
                     "bench.methods=GET,POST");
             RealCluster.await("the first call", () -> !calls.isEmpty(), () -> "none");
             RealCluster.pause(RAMP_UP);

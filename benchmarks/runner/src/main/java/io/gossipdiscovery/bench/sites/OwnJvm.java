@@ -5,6 +5,7 @@ import io.gossipdiscovery.bench.report.Row;
 import io.gossipdiscovery.network.ChildProcess;
 import io.gossipdiscovery.network.Namespace;
 
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,9 +61,11 @@ final class OwnJvm implements Benchmark {
                             .redirectError(ProcessBuilder.Redirect.INHERIT)
                             .start();
             List<Row> rows = new ArrayList<>();
-            for (String line : process.inputReader().lines().toList()) {
+            BufferedReader output = process.inputReader();
+            for (String line = output.readLine(); line != null; line = output.readLine()) {
                 String[] cells = line.split(SEPARATOR);
                 rows.add(new Row(title + ": " + cells[0], cells[1]));
+                System.out.println(rows.get(rows.size() - 1)); // a run takes minutes
             }
             if (process.waitFor() != 0) {
                 throw new IllegalStateException(title + " failed after " + rows);
