@@ -107,9 +107,17 @@ final class FailOverCalls implements Benchmark {
         long begin = end.applyAsLong(providers.get(0));
         end.applyAsLong(providers.get(1));
         providers.forEach(ChildProcess::awaitEnd);
+        long ended = System.nanoTime();
         RealCluster.pause(AROUND_A_FAULT);
         List<Call> around = calls.stream().filter(call -> call.end >= begin).toList();
-        return List.of(failures(how, "GET", around, begin), failures(how, "POST", around, begin));
+        return List.of(
+                failures(how, "GET", around, begin),
+                failures(how, "POST", around, begin),
+                // Until then, a killed process still accepts connections.
+                Row.of(
+                        "all local instances " + how + ": their processes have ended after",
+                        "%d ms",
+                        (ended - begin) / 1_000_000));
     }
 
     private static Row failures(String how, String method, List<Call> around, long begin) {
