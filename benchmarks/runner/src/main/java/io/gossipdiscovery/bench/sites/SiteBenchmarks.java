@@ -18,10 +18,15 @@ public final class SiteBenchmarks {
         all.put("sites-cut", List.of(LinkFaults::cuts));
         all.put("sites-calls", List.of(new FailOverCalls()));
         all.put("sites-consul", List.of(new ConsulWan()));
-        all.put("sites-links", List.of(new OwnJvm("40 link nodes", ManyLinks.class, 2_000, 40)));
+        all.put("sites-links", List.of(links(20)));
+        all.put("links-40", List.of(links(40)));
         all.put("cell-250", List.of(cell(250)));
         all.put("cell-2500", List.of(cell(2_500)));
         return all;
+    }
+
+    private static Benchmark links(int nodes) {
+        return new OwnJvm(nodes + " link nodes", ManyLinks.class, 2_000, nodes);
     }
 
     private static Benchmark cell(int nodes) {
