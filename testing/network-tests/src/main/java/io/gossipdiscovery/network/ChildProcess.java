@@ -45,7 +45,10 @@ public final class ChildProcess implements AutoCloseable {
      * output.
      */
     public static ChildProcess startGuarded(List<String> command, Consumer<String> output) {
-        String guard = "\"$@\" 2>&1 & read line; kill -s KILL -- -$! $! 2>/dev/null; wait";
+        // A signal such as Ctrl-C ends only the reading, because it may not reach the program.
+        String guard =
+                "\"$@\" 2>&1 & trap : INT TERM HUP; read line;"
+                        + " kill -s KILL -- -$! $! 2>/dev/null; wait";
         return start(
                 Stream.concat(Stream.of("sh", "-c", guard, "sh"), command.stream()).toList(),
                 output);
