@@ -37,7 +37,8 @@ public record Site(String name, List<Link> links, List<String> services) {
     public static final String UNLISTED = "only";
 
     /**
-     * Metadata key of an import that is the ingress of a site: the number of instances behind it.
+     * Metadata key of an import that is the ingress of a site: the number of instances behind it,
+     * or a lower number if there are many.
      */
     public static final String INSTANCES = "gossip.instances";
 

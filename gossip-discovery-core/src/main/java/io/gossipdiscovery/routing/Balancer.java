@@ -65,7 +65,7 @@ public final class Balancer {
     private static final double MAX_HELD_BACK = 0.25;
 
     /** What a sick instance counts for the share of its site. Its few calls show a recovery. */
-    private static final double SICK_WEIGHT = 0.1;
+    private static final double SICK_WEIGHT = 0.02;
 
     private final long warmUpNanos;
     private final DoubleSupplier random;
@@ -129,7 +129,7 @@ public final class Balancer {
 
     /**
      * Returns those of the instances that are in the site for the next call. The share of a site is
-     * its part of the list, in which a {@linkplain #isSick sick} instance counts only a tenth.
+     * its part of the list, in which a {@linkplain #isSick sick} instance counts only a fiftieth.
      * {@link #choose} does this by itself. It needs {@link #update} to know the sites.
      *
      * @param instances those that may get the call, for example {@link Route#instances}

@@ -26,7 +26,8 @@ import java.util.function.UnaryOperator;
  *
  * <p>A failed connection <em>ejects</em> the instance for a while. If it fails again after that,
  * the time doubles, up to a minute or the first time, whichever is longer. A successful call ends
- * the ejection. So does a new process at the same address.
+ * the ejection. So does a new process at the same address. An instance of another site stays
+ * ejected for five minutes, unless a {@linkplain #startChecks check} connects to it.
  *
  * <p>Thread-safe. There is no lock that calls to different instances share. Each {@code nowNanos}
  * is the current time on one monotonic clock, such as {@link System#nanoTime}.
@@ -37,6 +38,9 @@ public final class CallHistory {
 
     /** An ejection stops doubling at this length. */
     private static final long MAX_EJECTION_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    /** Ejection of an instance in another site. Checks end it, so that no call has to try it. */
+    private static final long REMOTE_NANOS = TimeUnit.MINUTES.toNanos(5);
 
     /** Minimum time between two checks of an ejected instance. */
     private static final long CHECK_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -120,7 +124,7 @@ public final class CallHistory {
         if (state.streak == null) {
             return;
         }
-        ConnectionFailure failure = state.streak.failure;
+        ConnectionFailure failure = state.streak.failure();
         update(calls, State::recovered);
         if (failure.mayBeLocal()) {
             instances.forEach(
@@ -157,25 +161,29 @@ public final class CallHistory {
             calls.failedNanos = nowNanos;
             calls.checkedNanos = nowNanos;
             calls.failure = failure;
-            Streak streak = nextStreak(before, ProcessId.of(entry), failure, nowNanos);
+            Streak streak = nextStreak(before, entry, failure, nowNanos);
             update(calls, state -> new State(streak, state.avoiders));
-            return before.isEjected(nowNanos) ? Duration.ZERO : Duration.ofNanos(streak.nanos);
+            return before.isEjected(nowNanos) ? Duration.ZERO : Duration.ofNanos(streak.nanos());
         }
     }
 
-    private Streak nextStreak(State state, ProcessId id, ConnectionFailure failure, long nowNanos) {
+    private Streak nextStreak(
+            State state, CatalogEntry entry, ConnectionFailure failure, long nowNanos) {
+        ProcessId id = ProcessId.of(entry);
+        long first = entry.site().isPresent() ? Math.max(firstNanos, REMOTE_NANOS) : firstNanos;
         Streak last = state.streak;
         if (firstNanos == 0) {
             return new Streak(id, failure, 0, 0, 0, false);
         }
         if (last == null) {
-            return new Streak(id, failure, 1, nowNanos, firstNanos, false);
+            return new Streak(id, failure, 1, nowNanos, first, false);
         }
         if (state.isEjected(nowNanos)) {
-            return new Streak(id, failure, last.ejections, last.sinceNanos, last.nanos, false);
+            return new Streak(
+                    id, failure, last.ejections(), last.sinceNanos(), last.nanos(), false);
         }
-        long nanos = Math.min(2 * last.nanos, Math.max(firstNanos, MAX_EJECTION_NANOS));
-        return new Streak(id, failure, last.ejections + 1, nowNanos, nanos, false);
+        long nanos = Math.min(2 * last.nanos(), Math.max(first, MAX_EJECTION_NANOS));
+        return new Streak(id, failure, last.ejections() + 1, nowNanos, nanos, false);
     }
 
     /**
@@ -246,7 +254,7 @@ public final class CallHistory {
                             state.streak == null ? 0 : calls.inRow,
                             calls.firstFailedNanos,
                             calls.failedNanos,
-                            state.streak == null ? 0 : state.streak.ejections,
+                            state.streak == null ? 0 : state.streak.ejections(),
                             Duration.ofNanos(state.remainingNanos(nowNanos))));
         }
     }
@@ -332,15 +340,6 @@ public final class CallHistory {
         }
     }
 
-    /** The failures of one process since its last successful call, and its latest ejection. */
-    private record Streak(
-            ProcessId id,
-            ConnectionFailure failure,
-            int ejections,
-            long sinceNanos,
-            long nanos,
-            boolean connects) {}
-
     /**
      * What a router needs to know about an instance.
      *
@@ -355,13 +354,13 @@ public final class CallHistory {
         }
 
         long remainingNanos(long nowNanos) {
-            return streak == null || streak.nanos == 0
+            return streak == null || streak.nanos() == 0
                     ? 0
-                    : Math.max(0, streak.nanos - (nowNanos - streak.sinceNanos));
+                    : Math.max(0, streak.nanos() - (nowNanos - streak.sinceNanos()));
         }
 
         boolean connectsAgain() {
-            return streak != null && streak.connects;
+            return streak != null && streak.connects();
         }
 
         boolean hasRefused() {
@@ -373,12 +372,12 @@ public final class CallHistory {
         }
 
         private boolean failsBy(ConnectionFailure failure) {
-            return streak != null && streak.failure == failure;
+            return streak != null && streak.failure() == failure;
         }
 
         /** Leaves out the failures of another process that had the same address. */
         private State of(CatalogEntry entry) {
-            return streak == null || streak.id.equals(ProcessId.of(entry)) ? this : recovered();
+            return streak == null || streak.id().equals(ProcessId.of(entry)) ? this : recovered();
         }
 
         private State recovered() {
@@ -386,12 +385,7 @@ public final class CallHistory {
         }
 
         private State connected() {
-            Streak s = streak;
-            return s == null
-                    ? this
-                    : new State(
-                            new Streak(s.id, s.failure, s.ejections, s.sinceNanos, s.nanos, true),
-                            avoiders);
+            return streak == null ? this : new State(streak.connected(), avoiders);
         }
     }
 }

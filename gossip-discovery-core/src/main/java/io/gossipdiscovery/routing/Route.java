@@ -15,7 +15,11 @@ import java.util.stream.Stream;
  * Immutable. A {@link Router} returns the same object while nothing changes.
  */
 public final class Route {
-    static final Route EMPTY = new Route(List.of(), Map.of(), Map.of(), false, Optional.empty());
+    static final Route EMPTY =
+            new Route(List.of(), Map.of(), Map.of(), false, Optional.empty(), false);
+
+    /** Maximum number of ejected instances of other sites that are checked. The others wait. */
+    private static final int MAX_REMOTE_CHECKS = 4;
 
     private final List<CatalogEntry> entries;
     private final List<Instance> instances;
@@ -25,25 +29,34 @@ public final class Route {
     private final Optional<FailOver> failOver;
     private final List<CatalogEntry> needed;
 
+    /** The last argument says whether fewer instances get calls than the service needs. */
     Route(
             List<CatalogEntry> entries,
             Map<CatalogEntry, Reason> leftOut,
             Map<CatalogEntry, Reason> remoteLeftOut,
             boolean isFallback,
-            Optional<FailOver> failOver) {
+            Optional<FailOver> failOver,
+            boolean isShort) {
         this.entries = List.copyOf(entries);
         this.instances = entries.stream().map(CatalogEntry::instance).toList();
         this.leftOut = Collections.unmodifiableMap(leftOut);
         this.remoteLeftOut = Collections.unmodifiableMap(remoteLeftOut);
         this.isFallback = isFallback;
         this.failOver = failOver;
-        List<CatalogEntry> ejected = ejected(leftOut).toList();
+        List<CatalogEntry> ejected = ejected(leftOut).filter(it -> it.site().isEmpty()).toList();
         int avoided = ejected.size() + Collections.frequency(leftOut.values(), Reason.FLAPPING);
-        if (isFallback) {
-            needed = Stream.concat(ejected.stream(), ejected(remoteLeftOut)).toList();
-        } else {
-            needed = failOver.isPresent() || avoided > entries.size() ? ejected : List.of();
-        }
+        boolean lacksSome = isFallback || isShort || failOver.isPresent();
+        Stream<CatalogEntry> ofOtherSites =
+                Stream.concat(
+                        ejected(leftOut).filter(it -> it.site().isPresent()),
+                        lacksSome ? ejected(remoteLeftOut) : Stream.empty());
+        needed =
+                Stream.concat(
+                                lacksSome || avoided > entries.size()
+                                        ? ejected.stream()
+                                        : Stream.empty(),
+                                ofOtherSites.limit(MAX_REMOTE_CHECKS))
+                        .toList();
     }
 
     private static Stream<CatalogEntry> ejected(Map<CatalogEntry, Reason> leftOut) {

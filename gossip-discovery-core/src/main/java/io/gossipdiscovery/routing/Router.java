@@ -11,11 +11,13 @@ import org.jspecify.annotations.Nullable;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
@@ -32,6 +34,7 @@ import java.util.function.Predicate;
  *
  * <ol>
  *   <li>{@code UP} instances
+ *   <li>{@code UP} instances of another site, if a call to that site has just failed
  *   <li>{@code UP} instances on suspect nodes
  *   <li>{@code DRAINING} instances, first those on nodes that reply
  *   <li>instances to which a call has just failed
@@ -124,6 +127,7 @@ public final class Router {
             return last.route;
         }
         Map<CatalogEntry, Group> groups = new LinkedHashMap<>();
+        Set<String> avoidedSites = new HashSet<>();
         long validNanos = Long.MAX_VALUE;
         for (List<CatalogEntry> entries : List.of(live, lost, remote)) {
             for (CatalogEntry entry : entries) {
@@ -131,11 +135,15 @@ public final class Router {
                 groups.put(
                         entry,
                         isAccepted(entry, last) ? group(entry, calls, nowNanos) : Group.FILTERED);
+                if (calls.isAvoided()) {
+                    entry.site().ifPresent(avoidedSites::add);
+                }
                 if (calls.isEjected(nowNanos)) {
                     validNanos = Math.min(validNanos, calls.remainingNanos(nowNanos));
                 }
             }
         }
+        avoidSites(groups, remote, avoidedSites);
         Route route = decide(groups, remote.isEmpty() ? 1 : FailOver.needed(live), remote);
         int imported = catalog.sites().stream().mapToInt(it -> it.services().size()).sum();
         if (cache.size() > 2 * catalog.services().size() + imported + MAX_OUTDATED) {
@@ -143,6 +151,16 @@ public final class Router {
         }
         cache.put(name, new Cached(live, lost, remote, version, nowNanos, validNanos, route));
         return route;
+    }
+
+    /** A failed call may mean that its whole site is cut off, so the next one goes elsewhere. */
+    private static void avoidSites(
+            Map<CatalogEntry, Group> groups, List<CatalogEntry> remote, Set<String> sites) {
+        for (CatalogEntry entry : remote) {
+            if (entry.site().filter(sites::contains).isPresent()) {
+                groups.replace(entry, Group.HEALTHY, Group.CALL_TO_SITE_FAILED);
+            }
+        }
     }
 
     private boolean isAccepted(CatalogEntry entry, @Nullable Cached last) {
@@ -184,7 +202,7 @@ public final class Router {
         if (entry.isDraining()) {
             return Group.DRAINING;
         }
-        if (calls.isEjected(nowNanos)) {
+        if (calls.isEjected(nowNanos) && entry.site().isEmpty()) {
             return Group.CONNECTS_AGAIN;
         }
         return entry.isFlapping() ? Group.FLAPPING : Group.HEALTHY;
@@ -217,7 +235,8 @@ public final class Router {
                 leftOut,
                 remoteLeftOut,
                 best != Group.HEALTHY,
-                remote.isEmpty() ? Optional.empty() : FailOver.of(called, needed));
+                remote.isEmpty() ? Optional.empty() : FailOver.of(called, needed),
+                called.size() < needed);
     }
 
     /** Drops the penalties in each site in which more instances have one than not. */
@@ -241,6 +260,7 @@ public final class Router {
         HEALTHY(Reason.STANDBY),
         FLAPPING(Reason.FLAPPING),
         CONNECTS_AGAIN(Reason.EJECTED),
+        CALL_TO_SITE_FAILED(Reason.STANDBY),
         SUSPECT(Reason.SUSPECT),
         DRAINING(Reason.DRAINING),
         DRAINING_AND_SUSPECT(Reason.SUSPECT),

@@ -124,6 +124,47 @@ class FailOverTest {
     }
 
     @Test
+    void theSecondAttemptAfterACallToAnotherSiteAvoidsThatSite() {
+        linkBoth(LINKED, LINKED);
+        history.avoid(new Target("orders", "us-1", 8080), now);
+        assertThat(hosts()).containsExactlyInAnyOrder("ap-1", "ap-2");
+
+        linkBoth(LINKED, SILENT);
+        assertThat(hosts()).containsExactly("us-2");
+
+        runOfSix(2);
+        assertThat(hosts()).containsExactly("eu-1", "eu-2");
+    }
+
+    @Test
+    void aRemoteInstanceReturnsAfterACheckAndNotByACallThatMayFail() {
+        eu.hold(LINK_NODE, imports("us", 9), link("us", LINKED));
+        runOfSix(2);
+        eu.catalog()
+                .remote("orders")
+                .forEach(it -> history.failed(it, ConnectionFailure.TIMED_OUT, now));
+
+        now += 120_000 * MILLI;
+        assertThat(hosts()).containsExactly("eu-1", "eu-2");
+
+        List<CatalogEntry> checked = history.startChecks(route(), now);
+        assertThat(checked).hasSize(4);
+        checked.forEach(it -> history.connected(Target.of(it.instance())));
+        assertThat(hosts()).hasSize(6);
+    }
+
+    @Test
+    void anEjectedInstanceOfANamedSiteIsCheckedToo() {
+        linkBoth(LINKED, LINKED);
+        CatalogEntry first = eu.catalog().all("orders--us").get(0);
+        history.failed(first, ConnectionFailure.TIMED_OUT, now);
+        now += 1000 * MILLI;
+
+        assertThat(history.startChecks(router.route(eu.catalog(), "orders--us", now), now))
+                .containsExactly(first);
+    }
+
+    @Test
     void aFilterAlsoHoldsForOtherSites() {
         linkBoth(LINKED, LINKED);
         Router filtered = router.withFilter(it -> !it.host().startsWith("us"));
@@ -237,7 +278,7 @@ class FailOverTest {
         runOfSix(3);
         call(100, host -> 5, host -> host.startsWith("us"));
         assertThat(share(call(500, host -> 5, host -> host.startsWith("us")), "us"))
-                .isLessThan(0.1);
+                .isLessThan(0.03);
 
         call(3000, host -> 5, host -> false);
 

@@ -53,6 +53,7 @@ class OnePlaceDecidesTest {
                         "Cluster", // finds what clients have registered at other bridges
                         "ClusterDescriber",
                         "ClusterDescriptor",
+                        "ClusterKnowledge", // tells whether an exporter may be cut off
                         "Drain", // looks for a replacement that is starting
                         "EndedInstances", // records whether an instance was ever UP
                         "ExplainCommand", // looks whether a name is that of a service

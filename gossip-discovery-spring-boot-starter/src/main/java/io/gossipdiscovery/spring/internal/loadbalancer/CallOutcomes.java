@@ -14,6 +14,7 @@ import io.gossipdiscovery.routing.ConnectionFailure;
 import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.spring.internal.choice.RunningCalls;
 import io.gossipdiscovery.spring.internal.discovery.EventMember;
+import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
 import io.gossipdiscovery.spring.internal.migration.Migration;
 import io.gossipdiscovery.spring.internal.tls.MaskedInstance;
 import io.gossipdiscovery.spring.node.GossipNode;
@@ -170,10 +171,11 @@ public final class CallOutcomes implements LoadBalancerLifecycle<Object, Object,
 
     /**
      * Keeps the load balancer away from an instance that has failed, until the result is closed. If
-     * ejection is on, the check and the ejection do that.
+     * ejection is on, the check and the ejection do that. But they do not keep it away from the
+     * other instances of a remote site.
      */
     Subscription avoidInSecondAttempt(ServiceInstance failed) {
-        return history.ejectionTime().isZero()
+        return history.ejectionTime().isZero() || ServiceInstances.isRemote(failed)
                 ? history.avoid(targetOf(failed), System.nanoTime())
                 : () -> {};
     }
