@@ -116,7 +116,7 @@ final class ServicesCommand extends ClusterCommand {
     }
 
     private static String where(CatalogEntry entry) {
-        String behind = View.count(entry) > 1 ? ", ingress of " + View.count(entry) : "";
+        String behind = View.count(entry) > 1 ? ", ingress of at least " + View.count(entry) : "";
         return entry.site()
                 .map(site -> "site " + site + behind)
                 .orElse((entry.isHeld() ? "held by " : "") + entry.node().address());

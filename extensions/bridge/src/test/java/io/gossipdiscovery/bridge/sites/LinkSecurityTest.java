@@ -21,6 +21,8 @@ import com.sun.net.httpserver.HttpsServer;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.link.Answer;
+import io.gossipdiscovery.bridge.internal.link.Failure;
+import io.gossipdiscovery.bridge.internal.link.LinkCipher;
 import io.gossipdiscovery.bridge.sites.Proxy.Reply;
 import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.model.SiteLink.State;
@@ -39,6 +41,7 @@ import java.nio.file.Path;
 import java.security.KeyStore;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -84,6 +87,48 @@ class LinkSecurityTest {
 
     private Runnable expect(String problem, Proxy.Rule rule) throws IOException {
         return expect(problem, sites.closing(new Proxy(rule)).url());
+    }
+
+    @Test
+    @Execution(ExecutionMode.CONCURRENT)
+    void anExporterInAMinorityCountsOnlyUntilABetterOneAnswers() throws IOException {
+        GossipDiscovery cutOff = sites.node();
+        hold(cutOff, instance("orders", 9));
+        URI real = url(sites.exportOrders(cutOff));
+        Proxy minority = sites.closing(new Proxy(it -> inMinority(post(real, it))));
+        Proxy majority = sites.closing(new Proxy(it -> new Reply(503, bytes("Down"))));
+        GossipDiscovery eu = sites.node();
+        sites.importOrders(eu, minority.url(), majority.url());
+        awaitIds(eu, "orders--us", "orders-9");
+
+        majority.rule = this::forward;
+
+        awaitIds(eu, "orders--us", "orders-1");
+    }
+
+    private Reply inMinority(Reply reply) throws IOException {
+        if (reply.status() != 200) {
+            return reply;
+        }
+        var cipher =
+                LinkCipher.forAnswers(List.of(Base64.getDecoder().decode(sites.key)), "us", "eu");
+        try {
+            Answer it = Answer.read(cipher.decrypt(reply.body()));
+            var changed =
+                    new Answer(
+                            it.session(),
+                            it.number(),
+                            it.waitedMillis(),
+                            it.isNew(),
+                            true,
+                            it.notExported(),
+                            it.tooLarge(),
+                            it.hash(),
+                            it.groups());
+            return new Reply(200, cipher.encrypt(changed.write()));
+        } catch (Failure.Found e) {
+            throw new IOException(e);
+        }
     }
 
     @Test

@@ -30,7 +30,16 @@ class LinkFuzzTest {
         Groups none = Groups.EMPTY;
         Poll poll = new Poll("eu", "us", 1, 2, true, names, none.hash(), none.shortHashes());
         Answer answer =
-                new Answer(1, 2, 3, false, names, names, EXPORTED.hash(), EXPORTED.missingIn(poll));
+                new Answer(
+                        1,
+                        2,
+                        3,
+                        false,
+                        false,
+                        names,
+                        names,
+                        EXPORTED.hash(),
+                        EXPORTED.missingIn(poll));
         return Stream.of(poll.write(), answer.write());
     }
 

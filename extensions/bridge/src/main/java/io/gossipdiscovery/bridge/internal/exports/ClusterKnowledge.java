@@ -23,6 +23,8 @@ final class ClusterKnowledge {
     private @Nullable NodeId learnedAs;
 
     private long learnedNanos;
+    private List<Member> counted = List.of();
+    private boolean isInMinority;
 
     ClusterKnowledge(GossipDiscovery node) {
         this.node = node;
@@ -51,6 +53,22 @@ final class ClusterKnowledge {
         return node.self().address().isLoopback()
                 && Stream.concat(node.registered().stream(), node.held().all().stream())
                         .anyMatch(it -> Site.siteOf(it.service()).isEmpty());
+    }
+
+    /**
+     * Returns whether most members do not reply. Another exporter may then see more of the site.
+     */
+    boolean isInMinority() {
+        if (node.members() != counted) {
+            counted = node.members();
+            long silent = counted.stream().filter(it -> it.isLost() || it.isUnresponsive()).count();
+            long replying =
+                    counted.stream()
+                            .filter(it -> it.status().isLive() && !it.isUnresponsive())
+                            .count();
+            isInMinority = silent > replying;
+        }
+        return isInMinority;
     }
 
     /** Returns whether members may still return: this node or its seed may have been down. */

@@ -19,6 +19,10 @@ import java.util.stream.Stream;
 public final class Ingress {
     private static final Pattern ADDRESS =
             Pattern.compile("(https?)://(?:\\[([^]]+)]|([^:/]+))(?::([1-9]\\d{0,4}))?/?");
+
+    /** A higher number of instances is rounded down to a power of two. */
+    private static final int MAX_EXACT = 16;
+
     private static final String SCHEME = "scheme";
 
     private final boolean isSecure;
@@ -74,7 +78,7 @@ public final class Ingress {
                 .allMatch(it -> it.metadata().getOrDefault(SCHEME, "").matches("(?i)grpcs?"))) {
             metadata.put(SCHEME, isSecure ? "grpcs" : "grpc");
         }
-        metadata.put(Site.INSTANCES, String.valueOf(all.size()));
+        metadata.put(Site.INSTANCES, String.valueOf(rounded(all.size())));
         boolean hasOneVersion = all.stream().allMatch(it -> it.version().equals(first.version()));
         Instance ingress = bare(first.service()).withVersion(hasOneVersion ? first.version() : "");
         try {
@@ -83,6 +87,13 @@ public final class Ingress {
             metadata.keySet().retainAll(List.of(Site.INSTANCES, SCHEME, SharedMetadata.GRPC_PORT));
             return ingress.withMetadata(metadata);
         }
+    }
+
+    /**
+     * Each change of the number is gossip in all importing sites, so a large one changes rarely.
+     */
+    private static int rounded(int instances) {
+        return instances <= MAX_EXACT ? instances : Integer.highestOneBit(instances);
     }
 
     /** Returns the addresses that must not leave the site. */

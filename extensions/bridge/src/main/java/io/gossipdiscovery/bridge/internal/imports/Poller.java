@@ -28,6 +28,9 @@ import java.util.concurrent.TimeUnit;
  * <p>If a poll fails or is late, the next one goes to the next address on a new connection. A late
  * poll stays open, and the first valid answer ends all others. So neither a dead connection nor
  * TCP's growing wait between two SYNs delays the link.
+ *
+ * <p>An exporter in a minority may be cut off from its site. Its answer counts only if no better
+ * one comes soon, and the polls go on to the next address.
  */
 final class Poller {
     /** Time after which a poll is late, in addition to the exporter's wait and two round trips. */
@@ -35,6 +38,15 @@ final class Poller {
 
     /** Minimum time between two connections to one address, while no poll succeeds. */
     private static final long RETRY_MILLIS = 500;
+
+    /** The same if the address accepts connections, but has left several polls unanswered. */
+    private static final long SLOW_RETRY_MILLIS = 2000;
+
+    /** Number of unanswered polls after which more of them would only add to an exporter's load. */
+    private static final int SLOW_AFTER_POLLS = 3;
+
+    /** Time in which a better answer than that of an exporter in a minority is looked for. */
+    private static final long MINORITY_MILLIS = 400;
 
     /** Minimum time between the starts of two polls, and between two looks for an address. */
     private static final long MIN_GAP_MILLIS = 20;
@@ -66,7 +78,12 @@ final class Poller {
 
     private Groups groups = Groups.EMPTY;
     private long number;
+    private long answeredNumber;
     private long roundTripMillis;
+
+    /** When the answers from a minority began. Null if the last answer was not one. */
+    private @Nullable Long minoritySinceMillis;
+
     private @Nullable Target last;
     private @Nullable Future<?> timer;
 
@@ -139,13 +156,19 @@ final class Poller {
         }
         Target target = all.get(last == null ? 0 : (all.indexOf(last) + 1) % all.size());
         long now = nowMillis();
-        long wait = triedMillis.getOrDefault(target, now - RETRY_MILLIS) + RETRY_MILLIS - now;
+        long gap = all.stream().allMatch(this::isSlow) ? SLOW_RETRY_MILLIS : RETRY_MILLIS;
+        long wait = triedMillis.getOrDefault(target, now - gap) + gap - now;
         if (wait > 0) {
-            after(wait, this::pollNextAddress);
+            after(Math.min(wait, RETRY_MILLIS), this::pollNextAddress);
         } else {
             triedMillis.put(target, now);
             poll(new LinkConnection(target), false);
         }
+    }
+
+    private boolean isSlow(Target target) {
+        return number - answeredNumber >= SLOW_AFTER_POLLS
+                && open.stream().anyMatch(it -> it.target().equals(target) && it.isReady());
     }
 
     private void pollAgain(LinkConnection connection, boolean mayWait) {
@@ -223,24 +246,24 @@ final class Poller {
                 return;
             }
             try {
-                accept(read(body), time);
+                Answer answer = read(body);
+                if (isBestAvailable(answer)) {
+                    take(answer);
+                    accept(answer, time);
+                } else {
+                    failed(Failure.NOT_READY);
+                }
             } catch (Failure.Found e) {
                 context.counters().add(Count.ANSWERS_INVALID);
                 failed(e.failure());
             }
         }
 
-        /** Checks an answer, and takes its groups. */
         private Answer read(byte[] body) throws Failure.Found {
             try {
                 Answer answer = Answer.read(keys.ciphers().theirAnswers().decrypt(body));
                 if (answer.session() != session || answer.number() != poll.number()) {
                     throw new Failure.Found(Failure.REPLAYED);
-                }
-                // If a short hash has hidden a change, the next answer has all groups.
-                groups = base.with(answer.groups());
-                if (!groups.hash().equals(answer.hash())) {
-                    throw new Failure.Found(Failure.DISAGREES);
                 }
                 return answer;
             } catch (IllegalArgumentException e) {
@@ -248,19 +271,48 @@ final class Poller {
             }
         }
 
+        private boolean isBestAvailable(Answer answer) {
+            if (!answer.isInMinority()) {
+                minoritySinceMillis = null;
+                return true;
+            }
+            if (minoritySinceMillis == null) {
+                minoritySinceMillis = nowMillis();
+            }
+            return nowMillis() - minoritySinceMillis >= MINORITY_MILLIS;
+        }
+
+        /** Takes the groups. If a short hash has hidden a change, the next answer has all. */
+        private void take(Answer answer) throws Failure.Found {
+            try {
+                groups = base.with(answer.groups());
+            } catch (IllegalArgumentException e) {
+                throw new Failure.Found(Failure.DAMAGED);
+            }
+            if (!groups.hash().equals(answer.hash())) {
+                throw new Failure.Found(Failure.DISAGREES);
+            }
+        }
+
         private void accept(Answer answer, Duration time) {
             open.remove(connection);
             closeOpen();
             triedMillis.clear();
+            answeredNumber = number;
             kept = connection;
             last = connection.target();
             long millis = Math.max(0, time.toMillis() - answer.waitedMillis());
             roundTripMillis = Math.min(millis, LATE_MILLIS);
             context.counters().add(Count.POLLS_ANSWERED);
             long pause = listener.answered(answer, groups, Duration.ofMillis(millis)).toMillis();
-            after(
-                    Math.max(pause, startMillis + MIN_GAP_MILLIS - nowMillis()),
-                    () -> pollAgain(connection, pause < LATE_MILLIS));
+            if (answer.isInMinority()) {
+                connection.close();
+                after(Math.max(pause, RETRY_MILLIS), Poller.this::pollNextAddress);
+            } else {
+                after(
+                        Math.max(pause, startMillis + MIN_GAP_MILLIS - nowMillis()),
+                        () -> pollAgain(connection, pause < LATE_MILLIS));
+            }
         }
     }
 }

@@ -10,6 +10,7 @@ import java.util.TreeMap;
  *
  * @param waitedMillis how long the exporter has kept the poll
  * @param isNew whether the exporter has just joined its cluster, and may lack some members
+ * @param isInMinority whether most members of the exporter's cluster do not reply to it
  * @param notExported wanted services that the importer may not have
  * @param tooLarge wanted services for which an answer has no room
  * @param hash the hash of all groups, which the importer must get too
@@ -20,6 +21,7 @@ public record Answer(
         long number,
         int waitedMillis,
         boolean isNew,
+        boolean isInMinority,
         List<String> notExported,
         List<String> tooLarge,
         Groups.Hash hash,
@@ -30,7 +32,7 @@ public record Answer(
 
     public byte[] write() {
         Fields out = new Fields().number(session, 8).number(number, 8);
-        out.number(Math.min(waitedMillis, Character.MAX_VALUE), 2).flag(isNew);
+        out.number(Math.min(waitedMillis, Character.MAX_VALUE), 2).flag(isNew).flag(isInMinority);
         out.texts(notExported).texts(tooLarge);
         hash.write(out);
         out.number(groups.size(), 1);
@@ -47,6 +49,7 @@ public record Answer(
                                 in.getLong(),
                                 in.getLong(),
                                 in.getChar(),
+                                in.get() != 0,
                                 in.get() != 0,
                                 Fields.texts(in, Poll.MAX_SERVICES),
                                 Fields.texts(in, Poll.MAX_SERVICES),

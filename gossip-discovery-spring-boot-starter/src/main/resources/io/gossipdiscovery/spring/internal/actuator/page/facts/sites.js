@@ -87,7 +87,8 @@ export function importText({ failOver, ingress, instances, leftOut }, site) {
         ...(called && (failOver || how || called < instances) ? [`${number(called)} in use${how}`] : []),
         ...Object.entries(leftOut).map(([reason, count]) => `${number(count)} ${REASONS[reason] ?? 'not called'}`),
     ];
-    const what = `${countOf(instances, 'instance')}${ingress ? ' behind an ingress' : ''}${failOver ? ' for fail-over' : ''}`;
+    const more = ingress && instances >= 16 ? ' or more' : ''; // an ingress rounds large numbers down
+    const what = `${countOf(instances, 'instance')}${more}${ingress ? ' behind an ingress' : ''}${failOver ? ' for fail-over' : ''}`;
     return parts.length ? `${what}: ${parts.join(', ')}.` : `${what}.`;
 }
 
