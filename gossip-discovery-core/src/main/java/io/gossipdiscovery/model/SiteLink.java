@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  *
  * @param home the name of the link node's own site
  * @param site the name of the other site
- * @param order the place of that site in the order of fail-over, from 0
+ * @param order from 0. Sites with a lower number come first in the order of fail-over
  * @param since when the state began, by the clock of the link node. It is only shown to people
  * @param roundTrip the usual time for a request and its answer; zero if it is unknown
  * @param problem what is wrong in English for people, such as "us uses another key", or an empty

@@ -176,10 +176,11 @@ class NodeCommandsIT {
     @SuppressWarnings("try") // the test listens in place of the script
     void theProgramKeepsRunningWhileItDrainsAndASecondSignalEndsTheDrain() throws Exception {
         run(
-                "--drain 1000 --tag a,b --tag c --metadata k=v --version 2",
+                "--drain 1000 --tag a,b --tag c --metadata k=v --version 2 --zone z",
                 "trap 'echo USR1' USR1; trap 'echo TERM; exit 3' TERM; " + LOOP);
         Instance instance = awaitStatus(InstanceStatus.STARTING);
-        assertThat(instance.metadata()).isEqualTo(Map.of("tag.0", "a,b", "tag.1", "c", "k", "v"));
+        assertThat(instance.metadata())
+                .isEqualTo(Map.of("tag.0", "a,b", "tag.1", "c", "k", "v", "zone", "z"));
         assertThat(instance.version()).isEqualTo("2");
         try (ServerSocket server = listen(port)) {
             awaitStatus(InstanceStatus.UP);

@@ -10,6 +10,7 @@ import io.gossipdiscovery.model.SiteLink;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -104,12 +105,14 @@ final class SiteCatalog {
                 .toList();
     }
 
-    /** Returns the report that counts if link nodes differ in their settings. */
+    /**
+     * Returns the report that counts if link nodes differ: the first in order, of those that reply.
+     */
     private static SiteLink leading(List<Site.Link> links) {
-        return links.stream()
-                .filter(Site.Link::isReplying)
-                .findFirst()
-                .orElse(links.get(0))
+        return Collections.min(
+                        links,
+                        Comparator.comparing((Site.Link it) -> !it.isReplying())
+                                .thenComparingInt(it -> it.report().order()))
                 .report();
     }
 

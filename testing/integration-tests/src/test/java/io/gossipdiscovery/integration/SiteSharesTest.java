@@ -123,6 +123,21 @@ class SiteSharesTest {
     }
 
     @Test
+    void aRetryLeavesTheOtherSiteThatHasFailed() {
+        start();
+        announce("orders", 2, false);
+        RetryableRequestContext retry =
+                new RetryableRequestContext(
+                        context.getBean(DiscoveryClient.class).getInstances("orders").get(5));
+        LoadBalancerClient client = context.getBean(LoadBalancerClient.class);
+
+        assertThat(
+                        Stream.generate(() -> client.choose("orders", new DefaultRequest<>(retry)))
+                                .limit(12))
+                .noneMatch(ServiceInstances::isRemote);
+    }
+
+    @Test
     void aSessionStaysInItsSite() {
         start("spring.cloud.loadbalancer.configurations=request-based-sticky-session");
         announce("orders", 2, true);

@@ -66,6 +66,42 @@ class LinksTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
+    void afterTheLastLinkNodeHasStoppedCallsStayWithTheSiteThatWorked() {
+        List<String> orders = List.of("orders");
+        GossipDiscovery ap = sites.node();
+        hold(ap, instance("orders", 2));
+        Path apKey = sites.file(Sites.newKey());
+        Links ofAp =
+                sites.start(
+                        ap,
+                        SitesConfig.of("ap")
+                                .withListen("0")
+                                .withLink(LinkConfig.of("eu", apKey).withExport(orders)));
+        Links ofUs = sites.exportOrders(us);
+        Links ofEu =
+                sites.start(
+                        eu,
+                        SitesConfig.of("eu")
+                                .withLink(sites.link("us", url(ofUs)).withFailOver(orders))
+                                .withLink(
+                                        LinkConfig.of("ap", apKey)
+                                                .withUrls(List.of(url(ofAp)))
+                                                .withFailOver(orders)));
+        awaitState(eu, "us", State.LINKED);
+        ofUs.close();
+        awaitState(eu, "us", State.SILENT);
+        awaitState(eu, "ap", State.LINKED);
+
+        ofEu.close();
+
+        awaitState(eu, "ap", State.SILENT);
+        assertThat(eu.route("orders").instances())
+                .extracting(Instance::id)
+                .containsExactly("orders-2--ap");
+    }
+
+    @Test
     void importsFollowTheOtherSiteAndOutliveTheLink() {
         Set<Thread> before = Thread.getAllStackTraces().keySet();
         Links exporter = sites.exportOrders(us);

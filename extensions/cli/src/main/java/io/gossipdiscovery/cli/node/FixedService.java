@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -64,9 +65,12 @@ final class FixedService {
         this.node = node;
         holding = given != null ? Holding.ELSEWHERE : Holding.BESIDE;
         String id = parts.group(1) + "-" + host.replace(':', '-') + "-" + port;
-        instance =
-                Instance.of(parts.group(1), id, host, port)
-                        .withMetadata(SiteOptions.minInstances(minInstances.get(parts.group(1))));
+        Map<String, String> metadata =
+                new HashMap<>(SiteOptions.minInstances(minInstances.get(parts.group(1))));
+        if (holding == Holding.BESIDE) {
+            metadata.putAll(node.config().labels()); // the zone
+        }
+        instance = Instance.of(parts.group(1), id, host, port).withMetadata(metadata);
     }
 
     Instance instance() {

@@ -190,7 +190,8 @@ public final class RunCommand implements Callable<Integer> {
     }
 
     private Instance instance(GossipDiscovery node) {
-        Map<String, String> all = new HashMap<>(metadata);
+        Map<String, String> all = new HashMap<>(node.config().labels()); // the zone
+        all.putAll(metadata);
         all.putAll(SiteOptions.minInstances(minInstances));
         for (int i = 0; i < tags.size(); i++) {
             all.put("tag." + i, tags.get(i));

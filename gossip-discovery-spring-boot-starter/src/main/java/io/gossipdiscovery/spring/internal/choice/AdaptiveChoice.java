@@ -2,6 +2,7 @@ package io.gossipdiscovery.spring.internal.choice;
 
 import io.gossipdiscovery.routing.Balancer;
 import io.gossipdiscovery.routing.CallHistory.Target;
+import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
 import io.gossipdiscovery.spring.internal.migration.Migration;
 import io.gossipdiscovery.spring.node.GossipNode;
@@ -20,6 +21,7 @@ import reactor.core.publisher.Flux;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -113,6 +115,32 @@ final class AdaptiveChoice extends DelegatingServiceInstanceListSupplier {
      * @param all the same without the zone preference. The same object if that does not matter
      */
     private List<ServiceInstance> choose(
+            List<ServiceInstance> own, List<ServiceInstance> all, @Nullable Request<?> request) {
+        List<ServiceInstance> rest = withoutFailedSite(all, request);
+        return chooseAmong(own == all ? rest : withoutFailedSite(own, request), rest, request);
+    }
+
+    /** Keeps Spring's retry away from another site that has just failed, if there is a choice. */
+    private static List<ServiceInstance> withoutFailedSite(
+            List<ServiceInstance> instances, @Nullable Request<?> request) {
+        String site =
+                request != null && request.getContext() instanceof RetryableRequestContext retry
+                        ? siteOf(retry.getPreviousServiceInstance())
+                        : null;
+        if (site == null) {
+            return instances;
+        }
+        List<ServiceInstance> others =
+                instances.stream().filter(it -> !site.equals(siteOf(it))).toList();
+        return others.isEmpty() ? instances : others;
+    }
+
+    private static @Nullable String siteOf(@Nullable ServiceInstance instance) {
+        Map<String, String> metadata = instance == null ? null : instance.getMetadata();
+        return metadata == null ? null : metadata.get(GossipServiceInstance.SITE);
+    }
+
+    private List<ServiceInstance> chooseAmong(
             List<ServiceInstance> own, List<ServiceInstance> all, @Nullable Request<?> request) {
         if (own.isEmpty() || all == own && (!isAdaptive || hasWeights(own))) {
             return own;

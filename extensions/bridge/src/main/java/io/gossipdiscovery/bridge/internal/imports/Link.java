@@ -161,13 +161,26 @@ public final class Link {
     private void report(State next, Duration roundTrip, String problem) {
         SiteLink old = report;
         Instant since = next == old.state() ? old.since() : Instant.now();
-        report = new SiteLink(old.home(), old.site(), old.order(), next, since, roundTrip, problem);
+        report = new SiteLink(old.home(), old.site(), order(next), next, since, roundTrip, problem);
         if (next != old.state() || !report.problem().equals(old.problem())) {
             log(next, problem);
         }
         if (!report.equals(old)) {
             announce();
         }
+    }
+
+    /**
+     * Puts a site that does not answer behind the others. If all link nodes here end, all sites are
+     * silent, and callers then stay with one that has worked until then.
+     */
+    private int order(State next) {
+        if (state == null) {
+            return report.order(); // the link has stopped
+        }
+        boolean hasFailedLately = next == State.SILENT || next == State.LOST;
+        return context.config().links().indexOf(config)
+                + (hasFailedLately ? SiteLink.MAX_LINKS : 0);
     }
 
     private void log(State next, String problem) {
