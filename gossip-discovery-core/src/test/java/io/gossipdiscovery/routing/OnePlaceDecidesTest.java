@@ -60,6 +60,7 @@ class OnePlaceDecidesTest {
                         "FixedService", // looks whether a live agent holds it
                         "GossipMeters",
                         "HeldCatalog",
+                        "Imports", // compares its copies with those of another link node
                         "MemberCatalog",
                         "MemberHistory",
                         "MemberState",

@@ -79,6 +79,18 @@ class TwoLinkNodesTest {
     }
 
     @Test
+    void linkNodesWithDifferentSettingsSaySo() {
+        two.links.close();
+        LinkConfig other =
+                sites.link("us", url(sites.exportOrders(two.exporter)))
+                        .withFailOver(List.of("orders"));
+
+        sites.start(two.node, SitesConfig.of("eu").withLink(other));
+
+        Sites.awaitProblem(caller, "us", "the link nodes differ in import or fail-over: orders");
+    }
+
+    @Test
     @Execution(ExecutionMode.CONCURRENT)
     void theCatalogComesToRestIfExportersDisagree() {
         one.exporter.held().withdraw(instance("orders", 2).key());

@@ -4,12 +4,18 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.readiness.Startup;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.diagnostics.Diagnostics;
+import io.gossipdiscovery.model.HeldInstance;
+import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -24,7 +30,9 @@ final class ClusterKnowledge {
 
     private long learnedNanos;
     private List<Member> counted = List.of();
-    private boolean isInMinority;
+
+    /** The number of instances of each service whose members do not reply. */
+    private Map<String, Long> unseen = Map.of();
 
     ClusterKnowledge(GossipDiscovery node) {
         this.node = node;
@@ -56,19 +64,31 @@ final class ClusterKnowledge {
     }
 
     /**
-     * Returns whether most members do not reply. Another exporter may then see more of the site.
+     * Returns whether most instances of an export are on members that do not reply. If the cluster
+     * is split, another exporter may see them. At most one of two parts is such a minority.
      */
-    boolean isInMinority() {
+    boolean isInMinority(Exports.Export export) {
         if (node.members() != counted) {
             counted = node.members();
-            long silent = counted.stream().filter(it -> it.isLost() || it.isUnresponsive()).count();
-            long replying =
+            unseen =
                     counted.stream()
-                            .filter(it -> it.status().isLive() && !it.isUnresponsive())
-                            .count();
-            isInMinority = silent > replying;
+                            .filter(it -> it.isLost() || it.isUnresponsive())
+                            .flatMap(ClusterKnowledge::runningBeside)
+                            .filter(it -> it.status() == InstanceStatus.UP)
+                            .collect(
+                                    Collectors.groupingBy(
+                                            it -> it.key().service(), Collectors.counting()));
         }
-        return isInMinority;
+        return export.services().stream().mapToLong(it -> unseen.getOrDefault(it, 0L)).sum()
+                > export.callable();
+    }
+
+    private static Stream<Instance> runningBeside(Member member) {
+        return Stream.concat(
+                member.instances().stream(),
+                member.held().stream()
+                        .filter(it -> it.holding() == Holding.BESIDE && !it.isWithdrawn())
+                        .map(HeldInstance::instance));
     }
 
     /** Returns whether members may still return: this node or its seed may have been down. */

@@ -201,7 +201,7 @@ public final class Exporter implements Handler {
                                 open.poll.number(),
                                 (int) TimeUnit.NANOSECONDS.toMillis(now - open.sinceNanos),
                                 knowledge.isNew(now),
-                                knowledge.isInMinority(),
+                                knowledge.isInMinority(export),
                                 export.notExported(),
                                 export.tooLarge(),
                                 export.groups().hash(),

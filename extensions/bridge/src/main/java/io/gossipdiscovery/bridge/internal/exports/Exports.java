@@ -34,8 +34,18 @@ final class Exports {
     private final Map<String, Service> services = new HashMap<>();
     private final Map<List<String>, Cached> cache = new LinkedHashMap<>(16, 0.75f, true);
 
-    /** What one poll gets. See {@link io.gossipdiscovery.bridge.internal.link.Answer}. */
-    record Export(Groups groups, List<String> notExported, List<String> tooLarge) {}
+    /**
+     * What one poll gets. See {@link io.gossipdiscovery.bridge.internal.link.Answer}.
+     *
+     * @param services those that are wanted and allowed
+     * @param callable the number of their instances that are no last resort
+     */
+    record Export(
+            Groups groups,
+            List<String> notExported,
+            List<String> tooLarge,
+            List<String> services,
+            int callable) {}
 
     private record Service(Route route, List<Groups.Entry> entries, int bytes) {}
 
@@ -65,7 +75,11 @@ final class Exports {
                 cache.remove(cache.keySet().iterator().next());
             }
         }
-        return new Export(cached.groups, notExported, cached.tooLarge);
+        int callable =
+                cached.routes.stream()
+                        .mapToInt(it -> it.isFallback() ? 0 : it.entries().size())
+                        .sum();
+        return new Export(cached.groups, notExported, cached.tooLarge, allowed, callable);
     }
 
     /** Another link node may know a site that the settings of this one lack. */

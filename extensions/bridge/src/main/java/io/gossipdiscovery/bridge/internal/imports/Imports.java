@@ -7,6 +7,7 @@ import io.gossipdiscovery.bridge.internal.link.LinkContext;
 import io.gossipdiscovery.bridge.internal.link.LinkCounters.Count;
 import io.gossipdiscovery.bridge.sites.LinkConfig;
 import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
@@ -19,6 +20,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /** Makes the node hold the imports of one site. Used on the event loop. */
@@ -167,8 +169,29 @@ final class Imports {
         add(all, site + " does not export ", answer.notExported());
         add(all, site + " has more instances than a link carries: ", answer.tooLarge());
         add(all, "the link node has no room for ", withoutRoom);
+        add(all, "the link nodes differ in import or fail-over: ", withOtherMark());
         all.addAll(problems);
         return String.join("; ", all);
+    }
+
+    /** Returns the services that another link node lists with other settings. Its copies count. */
+    private List<String> withOtherMark() {
+        return wanted.stream()
+                .filter(
+                        it ->
+                                node.catalog().all(Site.nameIn(it, site)).stream()
+                                        .limit(1)
+                                        .anyMatch(this::hasOtherMark))
+                .toList();
+    }
+
+    private boolean hasOtherMark(CatalogEntry listed) {
+        Instance own = imports.get(listed.instance().key());
+        return own != null
+                && !listed.isOrphan()
+                && !Objects.equals(
+                        own.metadata().get(Site.FAIL_OVER),
+                        listed.instance().metadata().get(Site.FAIL_OVER));
     }
 
     /** Takes the names from the settings, because the other site could send any text. */

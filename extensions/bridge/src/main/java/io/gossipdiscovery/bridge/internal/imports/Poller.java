@@ -224,7 +224,11 @@ final class Poller {
 
         @Override
         public void progressed() {
-            after(RETRY_MILLIS, Poller.this::pollNextAddress);
+            // On a narrow path, several copies of the answer would keep each other from arriving.
+            open.remove(connection);
+            closeOpen();
+            open.add(connection);
+            after(SLOW_RETRY_MILLIS, Poller.this::pollNextAddress);
         }
 
         @Override

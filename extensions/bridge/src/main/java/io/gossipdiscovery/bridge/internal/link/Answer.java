@@ -10,7 +10,8 @@ import java.util.TreeMap;
  *
  * @param waitedMillis how long the exporter has kept the poll
  * @param isNew whether the exporter has just joined its cluster, and may lack some members
- * @param isInMinority whether most members of the exporter's cluster do not reply to it
+ * @param isInMinority whether most of the instances are on members that do not reply to the
+ *     exporter
  * @param notExported wanted services that the importer may not have
  * @param tooLarge wanted services for which an answer has no room
  * @param hash the hash of all groups, which the importer must get too
