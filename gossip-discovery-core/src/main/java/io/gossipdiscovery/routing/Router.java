@@ -11,15 +11,15 @@ import org.jspecify.annotations.Nullable;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Decides which instances of a service get calls.
@@ -34,7 +34,7 @@ import java.util.function.Predicate;
  *
  * <ol>
  *   <li>{@code UP} instances
- *   <li>{@code UP} instances of another site, if a call to that site has just failed
+ *   <li>{@code UP} instances of another site, if calls to that site have just failed
  *   <li>{@code UP} instances on suspect nodes
  *   <li>{@code DRAINING} instances, first those on nodes that reply
  *   <li>instances to which a call has just failed
@@ -56,6 +56,11 @@ import java.util.function.Predicate;
 public final class Router {
     /** The cache is cleared once it holds this many routes more than there are names. */
     private static final int MAX_OUTDATED = 64;
+
+    /**
+     * After this many ejections in a site, with no answer from there between them, all are avoided.
+     */
+    private static final int UNREACHABLE_AFTER = 3;
 
     private final Predicate<Instance> filter;
     private final CallHistory history;
@@ -127,7 +132,6 @@ public final class Router {
             return last.route;
         }
         Map<CatalogEntry, Group> groups = new LinkedHashMap<>();
-        Set<String> avoidedSites = new HashSet<>();
         long validNanos = Long.MAX_VALUE;
         for (List<CatalogEntry> entries : List.of(live, lost, remote)) {
             for (CatalogEntry entry : entries) {
@@ -135,15 +139,12 @@ public final class Router {
                 groups.put(
                         entry,
                         isAccepted(entry, last) ? group(entry, calls, nowNanos) : Group.FILTERED);
-                if (calls.isAvoided()) {
-                    entry.site().ifPresent(avoidedSites::add);
-                }
                 if (calls.isEjected(nowNanos)) {
                     validNanos = Math.min(validNanos, calls.remainingNanos(nowNanos));
                 }
             }
         }
-        avoidSites(groups, remote, avoidedSites);
+        avoidSites(groups, remote);
         Route route = decide(groups, remote.isEmpty() ? 1 : FailOver.needed(live), remote);
         int imported = catalog.sites().stream().mapToInt(it -> it.services().size()).sum();
         if (cache.size() > 2 * catalog.services().size() + imported + MAX_OUTDATED) {
@@ -153,14 +154,53 @@ public final class Router {
         return route;
     }
 
-    /** A failed call may mean that its whole site is cut off, so the next one goes elsewhere. */
-    private static void avoidSites(
-            Map<CatalogEntry, Group> groups, List<CatalogEntry> remote, Set<String> sites) {
-        for (CatalogEntry entry : remote) {
-            if (entry.site().filter(sites::contains).isPresent()) {
-                groups.replace(entry, Group.HEALTHY, Group.CALL_TO_SITE_FAILED);
+    /**
+     * Ranks a site down if this caller may be cut off from it. Right after a failed call to one, it
+     * ranks all sites down if a local instance is healthy, so that a second attempt stays here.
+     */
+    private void avoidSites(Map<CatalogEntry, Group> groups, List<CatalogEntry> remote) {
+        if (remote.isEmpty()) {
+            return;
+        }
+        boolean staysHere =
+                remote.stream().anyMatch(this::isAvoided)
+                        && groups.keySet().stream()
+                                .anyMatch(
+                                        it ->
+                                                it.site().isEmpty()
+                                                        && groups.get(it) == Group.HEALTHY);
+        for (List<CatalogEntry> site :
+                remote.stream().collect(Collectors.groupingBy(CatalogEntry::site)).values()) {
+            if (staysHere
+                    || site.stream().anyMatch(this::isAvoided)
+                    || isUnreachable(site, groups)) {
+                site.forEach(it -> groups.replace(it, Group.HEALTHY, Group.CALL_TO_SITE_FAILED));
             }
         }
+    }
+
+    private boolean isAvoided(CatalogEntry entry) {
+        return history.stateOf(entry).isAvoided();
+    }
+
+    private boolean isUnreachable(List<CatalogEntry> site, Map<CatalogEntry, Group> groups) {
+        List<Long> ejectedNanos =
+                site.stream()
+                        .filter(it -> groups.get(it) == Group.EJECTED)
+                        .flatMap(it -> Stream.ofNullable(history.stateOf(it).streak()))
+                        .map(Streak::sinceNanos)
+                        .sorted((one, other) -> Long.signum(other - one))
+                        .toList();
+        if (ejectedNanos.size() < UNREACHABLE_AFTER) {
+            return false;
+        }
+        long since = ejectedNanos.get(UNREACHABLE_AFTER - 1);
+        return site.stream()
+                .noneMatch(
+                        it ->
+                                history.stateOf(it).connectsAgain()
+                                        || history.hasAnsweredSince(
+                                                CallHistory.Target.of(it.instance()), since));
     }
 
     private boolean isAccepted(CatalogEntry entry, @Nullable Cached last) {

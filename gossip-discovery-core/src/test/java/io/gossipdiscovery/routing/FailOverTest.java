@@ -132,8 +132,27 @@ class FailOverTest {
         linkBoth(LINKED, SILENT);
         assertThat(hosts()).containsExactly("us-2");
 
+        linkBoth(LINKED, LINKED);
         runOfSix(2);
         assertThat(hosts()).containsExactly("eu-1", "eu-2");
+    }
+
+    @Test
+    void aSiteIsSkippedAfterThreeFailedConnectionsUnlessItAnswers() {
+        eu.hold(LINK_NODE, imports("us", 40), link("us", LINKED));
+        runOfSix(2);
+        List<CatalogEntry> us = eu.catalog().remote("orders");
+        history.failed(us.get(0), ConnectionFailure.REFUSED, ++now);
+        history.succeeded(Target.of(us.get(9).instance()), ++now);
+        history.failed(us.get(1), ConnectionFailure.REFUSED, ++now);
+        history.failed(us.get(2), ConnectionFailure.REFUSED, ++now);
+        assertThat(hosts()).hasSize(6);
+
+        history.failed(us.get(3), ConnectionFailure.REFUSED, ++now);
+        assertThat(hosts()).containsExactly("eu-1", "eu-2");
+
+        history.connected(Target.of(us.get(0).instance()));
+        assertThat(hosts()).hasSize(6);
     }
 
     @Test

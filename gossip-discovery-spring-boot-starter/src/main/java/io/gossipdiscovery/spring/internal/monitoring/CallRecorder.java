@@ -2,6 +2,7 @@ package io.gossipdiscovery.spring.internal.monitoring;
 
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.gossipdiscovery.spring.internal.monitoring.CalledServices.Found;
+import io.gossipdiscovery.spring.internal.tls.MaskedInstance;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
@@ -30,7 +31,7 @@ public final class CallRecorder implements LoadBalancerLifecycle<Object, Object,
             Request<Object> request, @Nullable Response<ServiceInstance> chosen) {
         ServiceInstance instance = chosen == null ? null : chosen.getServer();
         if (instance != null) {
-            boolean isOurs = instance instanceof GossipServiceInstance;
+            boolean isOurs = MaskedInstance.unmask(instance) instanceof GossipServiceInstance;
             called.add(service, isOurs ? Found.BY_GOSSIP : Found.IN_OTHER_REGISTRY, Instant.now());
         }
     }
