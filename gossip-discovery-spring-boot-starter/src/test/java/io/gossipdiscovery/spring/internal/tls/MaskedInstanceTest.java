@@ -24,8 +24,6 @@ class MaskedInstanceTest {
                         new DefaultRequest<>(),
                         new DefaultResponse(new MaskedInstance("orders", real)));
 
-        assertThat(called.list(Instant.now()))
-                .extracting(CalledServices.Tries::found)
-                .containsExactly(CalledServices.Found.BY_GOSSIP);
+        assertThat(called.list(Instant.now())).isEmpty();
     }
 }
