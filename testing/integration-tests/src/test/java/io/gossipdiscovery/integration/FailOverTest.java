@@ -39,7 +39,8 @@ class FailOverTest {
 
     @ParameterizedTest
     @MethodSource("clients")
-    void theSecondAttemptGoesToTheOtherSite(String client) throws IOException {
+    void onlyASafeOrUnsentRequestGetsASecondAttemptInTheOtherSite(String client)
+            throws IOException {
         Callers.Caller caller = callers.byName.get(client);
         GossipDiscovery node = caller.application().getBean(GossipNode.class).discovery();
         try (Backend near = Backend.plain();
@@ -59,6 +60,12 @@ class FailOverTest {
                             Instance.of(Callers.SERVICE + "--us", "far", "127.0.0.1", far.port())
                                     .withMetadata(Map.of(Site.FAIL_OVER, Site.UNLISTED)),
                             Holding.ELSEWHERE);
+
+            use(node, near.refusingPort());
+            boolean knowsItIsUnsent = client.startsWith("WebFlux gateway");
+            assertThat(caller.succeeds("http", "POST", "pay")).isEqualTo(knowsItIsUnsent);
+            assertThat(far.arrivals).hasSize(knowsItIsUnsent ? 1 : 0);
+            far.arrivals.clear();
 
             use(node, near.refusingPort());
             assertThat(caller.succeeds("http", "GET", "")).isTrue();

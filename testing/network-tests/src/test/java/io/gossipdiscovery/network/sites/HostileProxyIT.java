@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
 
-/** Somebody in the path of a link replays and alters its answers. */
+/** Tests a link through a proxy that replays and alters its answers. */
 @RequiresNamespaces(wires = true)
 class HostileProxyIT {
     private static final int FORGED_ANSWERS = 6;

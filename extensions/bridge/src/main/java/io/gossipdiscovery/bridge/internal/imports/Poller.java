@@ -39,7 +39,7 @@ final class Poller {
     /** Minimum time between two connections to one address, while no poll succeeds. */
     private static final long RETRY_MILLIS = 500;
 
-    /** The same if the address accepts connections, but has left several polls unanswered. */
+    /** Minimum time between two connections to an exporter that is connected, but slow. */
     private static final long SLOW_RETRY_MILLIS = 2000;
 
     /** Number of unanswered polls after which more of them would only add to an exporter's load. */
