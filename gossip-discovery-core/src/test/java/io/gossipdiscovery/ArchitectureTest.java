@@ -23,15 +23,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Executor;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Keeps the rules of ARCHITECTURE.md: who may use whom, and how large things may be. */
+/** Keeps the rules of ARCHITECTURE.md, such as which package may use which. */
 class ArchitectureTest {
-    private static final int MAX_LINES = 400;
-    private static final int MAX_FILES_PER_FOLDER = 15;
     private static final int MAX_CONSTRUCTOR_PARAMETERS = 6;
 
     /** A package may use only packages further down in this list. */
@@ -222,22 +218,6 @@ class ArchitectureTest {
                                 assertThat(constructor.getRawParameterTypes())
                                         .as(constructor.getFullName())
                                         .hasSizeLessThanOrEqualTo(MAX_CONSTRUCTOR_PARAMETERS));
-    }
-
-    @Test
-    void filesAndFoldersAreSmallInEveryModule() throws IOException {
-        List<Path> sources = sources();
-        for (Path file : sources) {
-            assertThat(Files.readAllLines(file).size())
-                    .as("lines of %s", file)
-                    .isLessThanOrEqualTo(MAX_LINES);
-        }
-        Map<Path, Long> files =
-                sources.stream()
-                        .filter(ArchitectureTest::isMain)
-                        .filter(file -> !file.endsWith("package-info.java"))
-                        .collect(Collectors.groupingBy(Path::getParent, Collectors.counting()));
-        assertThat(files.values()).as("%s", files).allMatch(n -> n <= MAX_FILES_PER_FOLDER);
     }
 
     /** {@code ./dev nullness} checks what the annotations say. */

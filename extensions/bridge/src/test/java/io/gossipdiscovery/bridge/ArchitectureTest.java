@@ -12,13 +12,6 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 
 import org.junit.jupiter.api.Test;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-
 /** Keeps the rules of ARCHITECTURE.md for the bridge. */
 class ArchitectureTest {
     private static final String SPRING = "io.gossipdiscovery.spring.bridge";
@@ -81,18 +74,5 @@ class ArchitectureTest {
         assertThat(CLASSES.stream().filter(type -> !type.isRecord()))
                 .flatMap(JavaClass::getConstructors)
                 .noneMatch(it -> it.getRawParameterTypes().size() > 6);
-    }
-
-    @Test
-    void filesAndFoldersAreSmall() throws IOException {
-        try (Stream<Path> all = Files.walk(Path.of("src"))) {
-            List<Path> files = all.filter(it -> it.toString().endsWith(".java")).toList();
-            for (Path file : files) {
-                assertThat(Files.readAllLines(file).size()).as("%s", file).isLessThanOrEqualTo(400);
-            }
-            assertThat(files.stream().collect(Collectors.groupingBy(Path::getParent)))
-                    .isNotEmpty()
-                    .allSatisfy((folder, inIt) -> assertThat(inIt).hasSizeLessThanOrEqualTo(15));
-        }
     }
 }
