@@ -815,6 +815,7 @@
                                 <ignoreMissingOldVersion>true</ignoreMissingOldVersion>
                                 <excludes>
                                     <exclude>*.internal</exclude>
+                                    <exclude>io.gossipdiscovery.spi</exclude>
                                 </excludes>
                                 <postAnalysisScript>${maven.multiModuleProjectDirectory}/.mvn/allowed-api-changes.groovy</postAnalysisScript>
                                 <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>

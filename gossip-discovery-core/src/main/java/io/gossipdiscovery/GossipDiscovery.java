@@ -79,17 +79,20 @@ public interface GossipDiscovery extends AutoCloseable {
     Route route(String service);
 
     /**
-     * Calls the watcher with the current catalog of services, and again after each change. The
-     * watchers of this method share one thread of this node. A closed node calls no watcher.
+     * Calls the watcher with the current catalog of services, and again after each change. It runs
+     * on a thread of this node, and delays no other watcher if it blocks. A closed node calls no
+     * watcher.
      */
     Subscription watch(Consumer<Catalog> watcher);
 
     /**
      * Calls the watcher with the current snapshot, and again after each change. Calls do not
-     * overlap, and a slow watcher skips snapshots. If the watcher throws, the exception is logged.
+     * overlap, and a slow watcher skips snapshots. If the watcher or the supplier throws, the
+     * exception is logged, and both are called again after the next change.
      *
-     * @param snapshot what to watch: {@code node::catalog} or {@code node::members}
-     * @param executor runs the watcher; must not run tasks on the calling thread
+     * @param snapshot what to watch: {@code node::catalog} or {@code node::members}. It runs on the
+     *     executor, and a snapshot counts as new if it is another object
+     * @param executor runs the supplier and the watcher
      */
     <T> Subscription watch(Supplier<T> snapshot, Consumer<? super T> watcher, Executor executor);
 

@@ -16,8 +16,10 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 
 import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.spi.BackgroundLog;
 
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -57,7 +59,8 @@ class ArchitectureTest {
                     "io.gossipdiscovery.messaging",
                     "io.gossipdiscovery.config",
                     "io.gossipdiscovery.model",
-                    "io.gossipdiscovery.internal.common");
+                    "io.gossipdiscovery.internal.common",
+                    "io.gossipdiscovery.spi");
 
     /** These packages get time and randomness as arguments, and have no threads. */
     private static final String[] PURE = {
@@ -206,6 +209,18 @@ class ArchitectureTest {
                 .haveNameMatching(".*(Impl|Manager|Utils?)")
                 .orShould()
                 .haveSimpleNameStartingWith("Abstract")
+                .check(CLASSES);
+    }
+
+    /** Writing to SLF4J's own loggers may block the thread, for example an event loop. */
+    @Test
+    void allLoggersWriteInTheBackground() {
+        noClasses()
+                .that()
+                .doNotBelongToAnyOf(BackgroundLog.class)
+                .should()
+                .dependOnClassesThat()
+                .belongToAnyOf(LoggerFactory.class)
                 .check(CLASSES);
     }
 

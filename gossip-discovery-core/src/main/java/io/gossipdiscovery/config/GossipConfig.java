@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -56,14 +57,14 @@ public final class GossipConfig {
         probe.checkTogether();
         suspicion.checkTogether();
         this.cluster = cluster;
-        this.bind = bind;
+        this.bind = Objects.requireNonNull(bind, "bind");
         this.seeds = List.copyOf(seeds);
         this.labels = Limits.checkMetadata("labels", labels);
-        this.security = security;
+        this.security = Objects.requireNonNull(security, "security");
         this.probe = probe;
         this.suspicion = suspicion;
-        this.dissemination = dissemination;
-        this.sync = sync;
+        this.dissemination = Objects.requireNonNull(dissemination, "dissemination");
+        this.sync = Objects.requireNonNull(sync, "sync");
     }
 
     /**

@@ -21,6 +21,8 @@ public final class SecurityConfig {
 
     SecurityConfig(SecurityMode mode, List<String> keys, String keyFile) {
         Objects.requireNonNull(mode, "security.mode");
+        Objects.requireNonNull(keys, "security.key");
+        Objects.requireNonNull(keyFile, "security.key-file");
         if (!keys.isEmpty() && !keyFile.isBlank()) {
             throw new IllegalArgumentException(
                     "security.key and security.key-file are both set: remove one");

@@ -13,9 +13,9 @@ public interface SeedSource {
     /**
      * Returns the addresses where other nodes may be. The address of this node may be among them.
      *
-     * <p>Called about every 30 s, and every second while the node has no peers. May block briefly,
-     * which delays the remaining sources. If it throws, the node keeps the previous addresses.
-     * Closing the node interrupts the call.
+     * <p>Called about every 30 s, and every second while the node has no peers. Calls do not
+     * overlap. A call may block, which delays no other source. If it throws, the node keeps the
+     * previous addresses. Closing the node interrupts the call.
      */
     List<Address> resolve();
 }

@@ -2,8 +2,11 @@ package io.gossipdiscovery.messaging;
 
 import io.gossipdiscovery.model.NodeId;
 
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * The responses to a {@code Messaging.ask} request. Members without a handler are not listed.
@@ -12,4 +15,19 @@ import java.util.Map;
  *     changed
  * @param missing members that did not answer in time, or whose handler failed
  */
-public record Answers(Map<NodeId, byte[]> answers, List<NodeId> missing) {}
+public record Answers(Map<NodeId, byte[]> answers, List<NodeId> missing) {
+    /**
+     * Copies the map and the list, and keeps their order.
+     *
+     * @throws NullPointerException if an argument, or anything in it, is null
+     */
+    public Answers {
+        answers = Collections.unmodifiableMap(new LinkedHashMap<>(answers));
+        answers.forEach(
+                (member, payload) -> {
+                    Objects.requireNonNull(member, "a member in answers");
+                    Objects.requireNonNull(payload, "a payload in answers");
+                });
+        missing = List.copyOf(missing);
+    }
+}

@@ -2,6 +2,8 @@ package io.gossipdiscovery.messaging;
 
 import io.gossipdiscovery.model.NodeId;
 
+import java.util.Objects;
+
 /**
  * Notification that this node may have missed events and cannot recover them, for example after a
  * long partition or a crash of the publisher.
@@ -11,4 +13,18 @@ import io.gossipdiscovery.model.NodeId;
  * @param from number of the first event that may be missing
  * @param to number of the last event that may be missing
  */
-public record EventsLost(NodeId publisher, long from, long to) {}
+public record EventsLost(NodeId publisher, long from, long to) {
+    /**
+     * Checks the components.
+     *
+     * @throws NullPointerException if the publisher is null
+     * @throws IllegalArgumentException if {@code from} is greater than {@code to}
+     */
+    public EventsLost {
+        Objects.requireNonNull(publisher, "publisher");
+        if (from > to) {
+            throw new IllegalArgumentException(
+                    "from must not be greater than to, but they are " + from + " and " + to);
+        }
+    }
+}

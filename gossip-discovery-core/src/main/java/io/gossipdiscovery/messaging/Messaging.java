@@ -26,9 +26,9 @@ import java.util.function.Predicate;
  * Answers sizes = messaging.ask("prices.size", new byte[0], Duration.ofSeconds(2)).join();
  * }</pre>
  *
- * <p>Every member can publish and ask. Thread-safe. Subscribers share one thread, and handlers
- * share another. If one throws, the exception is logged. Only this library implements this
- * interface.
+ * <p>Every member can publish and ask. Thread-safe. The subscribers of one {@link EventQueue} share
+ * a thread, which keeps their events in order. Handlers do not wait for each other. If a subscriber
+ * or handler throws, the exception is logged. Only this library implements this interface.
  */
 public interface Messaging {
     /**
@@ -96,6 +96,7 @@ public interface Messaging {
 
     /**
      * Registers the handler for {@link #ask} requests with this name, replacing any previous one.
+     * The handler gets one request at a time, on a thread of this node.
      *
      * @param handler maps the request payload to the response payload: at most 64 KB, or null if
      *     this member has no answer

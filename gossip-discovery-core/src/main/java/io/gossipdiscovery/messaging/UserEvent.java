@@ -2,6 +2,8 @@ package io.gossipdiscovery.messaging;
 
 import io.gossipdiscovery.model.NodeId;
 
+import java.util.Objects;
+
 /**
  * An event that an application has published to all members.
  *
@@ -10,4 +12,15 @@ import io.gossipdiscovery.model.NodeId;
  * @param name tells subscribers what the event is about, such as {@code cache.clear}
  * @param payload must not be changed
  */
-public record UserEvent(NodeId publisher, long number, String name, byte[] payload) {}
+public record UserEvent(NodeId publisher, long number, String name, byte[] payload) {
+    /**
+     * Checks the components.
+     *
+     * @throws NullPointerException if a component is null
+     */
+    public UserEvent {
+        Objects.requireNonNull(publisher, "publisher");
+        Objects.requireNonNull(name, "name");
+        Objects.requireNonNull(payload, "payload");
+    }
+}

@@ -2,6 +2,7 @@ package io.gossipdiscovery.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatNullPointerException;
 
 import org.junit.jupiter.api.Test;
 
@@ -60,6 +61,16 @@ class GossipConfigTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> GossipConfig.lan().cluster(" "))
                 .withMessageContaining("cluster");
+    }
+
+    @Test
+    void aMissingGroupOfSettingsIsRefusedAtOnce() {
+        GossipConfig lan = GossipConfig.lan();
+        assertThatNullPointerException().isThrownBy(() -> lan.bind(it -> null)).withMessage("bind");
+        assertThatNullPointerException().isThrownBy(() -> lan.sync(it -> null)).withMessage("sync");
+        assertThatNullPointerException()
+                .isThrownBy(() -> lan.security(it -> it.withKeyFile(null)))
+                .withMessage("security.key-file");
     }
 
     @Test

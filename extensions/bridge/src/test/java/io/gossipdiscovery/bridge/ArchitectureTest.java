@@ -10,7 +10,10 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 
+import io.gossipdiscovery.spi.BackgroundLog;
+
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 /** Keeps the rules of ARCHITECTURE.md for the bridge. */
 class ArchitectureTest {
@@ -67,6 +70,18 @@ class ArchitectureTest {
                                 !name.contains(".")
                                         || name.matches("(\\[L)?(java|io\\.gossipdiscovery)\\..*"))
                 .noneMatch(name -> name.contains(".internal."));
+    }
+
+    /** Writing to SLF4J's own loggers may block the thread, for example an event loop. */
+    @Test
+    void allLoggersWriteInTheBackground() {
+        noClasses()
+                .that()
+                .doNotBelongToAnyOf(BackgroundLog.class)
+                .should()
+                .dependOnClassesThat()
+                .belongToAnyOf(LoggerFactory.class)
+                .check(CLASSES);
     }
 
     @Test

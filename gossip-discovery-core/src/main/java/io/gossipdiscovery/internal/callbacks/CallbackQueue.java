@@ -1,7 +1,8 @@
 package io.gossipdiscovery.internal.callbacks;
 
+import io.gossipdiscovery.spi.BackgroundLog;
+
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -18,7 +19,7 @@ public final class CallbackQueue {
     /** Minimum time between two log lines. Other nodes decide how often a callback runs. */
     private static final long LOG_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private static final Logger log = LoggerFactory.getLogger(CallbackQueue.class);
+    private static final Logger log = BackgroundLog.getLogger(CallbackQueue.class);
 
     private final Executor thread;
     private final AtomicLong waitingBytes = new AtomicLong();

@@ -1,18 +1,20 @@
 package io.gossipdiscovery.internal.callbacks;
 
-import io.gossipdiscovery.internal.common.LruMap;
+import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.messaging.EventQueue;
 import io.gossipdiscovery.messaging.EventsLost;
 import io.gossipdiscovery.messaging.UserEvent;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.Subscription;
+import io.gossipdiscovery.spi.BackgroundLog;
+import io.gossipdiscovery.spi.LruMap;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -26,7 +28,7 @@ public final class SubscriberQueue implements EventQueue {
     /** Maximum time that {@link #close} waits for the subscribers. */
     private static final long CLOSE_MILLIS = 1_000;
 
-    private static final Logger log = LoggerFactory.getLogger(SubscriberQueue.class);
+    private static final Logger log = BackgroundLog.getLogger(SubscriberQueue.class);
 
     private record Subscriber(String name, Consumer<UserEvent> consumer) {}
 
@@ -51,14 +53,17 @@ public final class SubscriberQueue implements EventQueue {
 
     @Override
     public Subscription subscribe(String name, Consumer<UserEvent> subscriber) {
-        Subscriber added = new Subscriber(name, subscriber);
+        Subscriber added =
+                new Subscriber(
+                        Limits.checkName("name", name),
+                        Objects.requireNonNull(subscriber, "subscriber"));
         subscribers.add(added);
         return () -> subscribers.remove(added);
     }
 
     @Override
     public Subscription onEventsLost(Consumer<EventsLost> listener) {
-        lossListeners.add(listener);
+        lossListeners.add(Objects.requireNonNull(listener, "listener"));
         return () -> lossListeners.remove(listener);
     }
 

@@ -3,9 +3,9 @@ package io.gossipdiscovery.internal.encryption;
 import io.gossipdiscovery.config.BindConfig;
 import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.config.SecurityConfig;
+import io.gossipdiscovery.spi.BackgroundLog;
 
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Reads the keys of a node from its settings, or from a file that may change. */
 public final class KeySource {
-    private static final Logger log = LoggerFactory.getLogger(KeySource.class);
+    private static final Logger log = BackgroundLog.getLogger(KeySource.class);
 
     /** Interval for polling the key file for changes. */
     private static final long INTERVAL_SECONDS = 1;

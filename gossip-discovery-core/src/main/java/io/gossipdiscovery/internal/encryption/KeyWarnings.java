@@ -8,7 +8,6 @@ import org.slf4j.Logger;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 
 /**
  * Logs a warning when this node and a peer cannot decrypt each other's packets. Rate-limited,
@@ -22,7 +21,6 @@ public final class KeyWarnings {
     private static final int MAX_HOSTS = 16;
 
     private final Logger log;
-    private final Consumer<Runnable> writer;
 
     /** The last warning per host. Ignores the port, which differs for each TCP connection. */
     private final Map<String, Warning> warnings = new ConcurrentHashMap<>();
@@ -31,11 +29,10 @@ public final class KeyWarnings {
      * Creates a reporter that logs warnings about packets that do not match this node's encryption
      * keys.
      *
-     * @param writer runs logging tasks off the event loop, because logging may block
+     * @param log must not block, because it is called on the event loop
      */
-    public KeyWarnings(Logger log, Consumer<Runnable> writer) {
+    public KeyWarnings(Logger log) {
         this.log = log;
-        this.writer = writer;
     }
 
     /**
@@ -51,7 +48,7 @@ public final class KeyWarnings {
         }
         String text = text(ownKey, otherKey);
         warnings.put(other.host(), new Warning(other, text, nowNanos));
-        writer.accept(() -> log.warn("Cannot exchange packets with {}: {}", other, text));
+        log.warn("Cannot exchange packets with {}: {}", other, text);
     }
 
     /** Returns the last key mismatch warning logged about this address, or null if none. */

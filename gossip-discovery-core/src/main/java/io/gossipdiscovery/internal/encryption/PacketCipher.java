@@ -1,12 +1,12 @@
 package io.gossipdiscovery.internal.encryption;
 
-import io.gossipdiscovery.internal.common.LruMap;
 import io.gossipdiscovery.internal.swim.message.InvalidPacketException;
 import io.gossipdiscovery.internal.swim.message.PacketPrefix;
 import io.gossipdiscovery.internal.swim.message.Rejection;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
 import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.spi.LruMap;
 
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;

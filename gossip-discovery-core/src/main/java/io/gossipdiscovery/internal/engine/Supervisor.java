@@ -1,9 +1,9 @@
 package io.gossipdiscovery.internal.engine;
 
 import io.gossipdiscovery.internal.swim.runtime.Timers;
+import io.gossipdiscovery.spi.BackgroundLog;
 
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -32,7 +32,7 @@ public final class Supervisor {
     /** Maximum time that {@link #close} waits for a running restart. */
     private static final long CLOSE_MILLIS = 2_000;
 
-    private static final Logger log = LoggerFactory.getLogger(Supervisor.class);
+    private static final Logger log = BackgroundLog.getLogger(Supervisor.class);
 
     /**
      * The node. Called on the thread of the supervisor. After an exception, all calls are repeated.

@@ -10,7 +10,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /** Logs once why this node ignores an instance of a member. Event loop only. */
 public final class DroppedInstances implements SwimListener {
@@ -22,7 +21,6 @@ public final class DroppedInstances implements SwimListener {
     private static final Duration PAUSE = Duration.ofHours(1);
 
     private final Logger log;
-    private final Consumer<Runnable> writer;
     private final InstantSource clock;
     private final Set<String> logged = new HashSet<>();
     private Instant lastWarning = Instant.EPOCH;
@@ -30,11 +28,10 @@ public final class DroppedInstances implements SwimListener {
     /**
      * Creates a listener that writes to the given logger.
      *
-     * @param writer runs logging tasks off the event loop, because logging may block
+     * @param log must not block, because it is called on the event loop
      */
-    public DroppedInstances(Logger log, Consumer<Runnable> writer, InstantSource clock) {
+    public DroppedInstances(Logger log, InstantSource clock) {
         this.log = log;
-        this.writer = writer;
         this.clock = clock;
     }
 
@@ -45,12 +42,10 @@ public final class DroppedInstances implements SwimListener {
         }
         if (logged.size() < MAX_WARNINGS && logged.add(owner.address() + " " + reason)) {
             lastWarning = clock.instant();
-            writer.accept(
-                    () ->
-                            log.warn(
-                                    "Ignored a part of what node {} announces: {}. Correct its registration",
-                                    owner.address(),
-                                    reason));
+            log.warn(
+                    "Ignored a part of what node {} announces: {}. Correct its registration",
+                    owner.address(),
+                    reason);
         }
     }
 }

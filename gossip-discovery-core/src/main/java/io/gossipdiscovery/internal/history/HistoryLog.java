@@ -12,16 +12,14 @@ import java.util.function.Consumer;
 /** Writes cluster events to the log, identifying each member by its service name. */
 public final class HistoryLog implements Consumer<HistoryEntry> {
     private final Logger log;
-    private final Consumer<Runnable> writer;
 
     /**
      * Creates an event consumer that writes cluster events to the given logger.
      *
-     * @param writer runs logging tasks off the event loop, because logging may block
+     * @param log must not block, because it is called on the event loop
      */
-    public HistoryLog(Logger log, Consumer<Runnable> writer) {
+    public HistoryLog(Logger log) {
         this.log = log;
-        this.writer = writer;
     }
 
     @Override
@@ -49,12 +47,10 @@ public final class HistoryLog implements Consumer<HistoryEntry> {
     private void write(Level level, HistoryEntry event, String text) {
         Member member = event.member();
         if (log.isEnabledForLevel(level)) {
-            writer.accept(
-                    () ->
-                            log.atLevel(level)
-                                    .addKeyValue("event", event.kind())
-                                    .addKeyValue("member", member == null ? null : member.id())
-                                    .log(member == null ? text : name(member) + " " + text));
+            log.atLevel(level)
+                    .addKeyValue("event", event.kind())
+                    .addKeyValue("member", member == null ? null : member.id())
+                    .log(member == null ? text : name(member) + " " + text);
         }
     }
 

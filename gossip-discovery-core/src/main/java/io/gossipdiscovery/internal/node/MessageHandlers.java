@@ -1,6 +1,7 @@
 package io.gossipdiscovery.internal.node;
 
 import io.gossipdiscovery.internal.callbacks.CallbackQueue;
+import io.gossipdiscovery.internal.callbacks.SerialExecutor;
 import io.gossipdiscovery.internal.callbacks.SubscriberQueue;
 import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.internal.swim.message.Message;
@@ -10,10 +11,10 @@ import io.gossipdiscovery.messaging.EventsLost;
 import io.gossipdiscovery.messaging.UserEvent;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.Subscription;
+import io.gossipdiscovery.spi.BackgroundLog;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,13 +40,12 @@ final class MessageHandlers implements SwimListener {
      */
     private static final int MAX_UNFINISHED_QUESTIONS = 2 * MAX_OPEN_QUESTIONS;
 
-    private static final Logger log = LoggerFactory.getLogger(Node.class);
+    private static final Logger log = BackgroundLog.getLogger(Node.class);
 
     private record Handler(Function<byte[], byte @Nullable []> function, CallbackQueue queue) {}
 
     private final Threads threads;
     private final BiConsumer<NodeId, Message.Answer> sender;
-    private final CallbackQueue questionQueue;
     private final List<SubscriberQueue> eventQueues = new CopyOnWriteArrayList<>();
     private final Map<String, Handler> handlers = new ConcurrentHashMap<>();
     private final Map<Long, OpenQuestion> openQuestions = new ConcurrentHashMap<>();
@@ -59,7 +59,6 @@ final class MessageHandlers implements SwimListener {
     MessageHandlers(Threads threads, BiConsumer<NodeId, Message.Answer> sender) {
         this.threads = threads;
         this.sender = sender;
-        questionQueue = new CallbackQueue(threads.questions());
     }
 
     /** Returns the queues that get events. Thread-safe and mutable. */
@@ -77,16 +76,12 @@ final class MessageHandlers implements SwimListener {
         eventQueues.forEach(queue -> queue.eventsLost(lost));
     }
 
-    /** Registers a handler of the application. */
+    /** Registers a handler with a queue of its own, so that it waits for no other handler. */
     Subscription answer(String name, Function<byte[], byte @Nullable []> function) {
-        Handler handler = new Handler(function, questionQueue);
+        Handler handler =
+                new Handler(function, new CallbackQueue(new SerialExecutor(threads.callbacks())));
         handlers.put(name, handler);
         return () -> handlers.remove(name, handler);
-    }
-
-    /** Registers a handler of the node itself, which does not wait for those of the application. */
-    void answerInBackground(String name, Function<byte[], byte @Nullable []> function) {
-        handlers.put(name, new Handler(function, new CallbackQueue(threads.background())));
     }
 
     /** Queues the handler. If its queue is full, the asker lists this node as missing. */

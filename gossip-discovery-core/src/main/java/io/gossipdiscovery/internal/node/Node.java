@@ -29,9 +29,9 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.Visibility;
+import io.gossipdiscovery.spi.BackgroundLog;
 
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -45,7 +45,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -57,7 +56,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * node's own threads do not wait.
  */
 final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener {
-    private static final Logger log = LoggerFactory.getLogger(Node.class);
+    private static final Logger log = BackgroundLog.getLogger(Node.class);
 
     /** Wall clock for the start time in the node's id and for history timestamps. */
     private static final InstantSource CLOCK = Clock.tickMillis(ZoneOffset.UTC);
@@ -117,16 +116,11 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         threads = new Threads(transport.port());
         keySource = new KeySource(config);
         cipher = new PacketCipher(config.cluster(), keySource.read(), random);
-        keyWarnings = new KeyWarnings(log, threads::log);
+        keyWarnings = new KeyWarnings(log);
         view = new NodeState(self, threads, network);
-        history =
-                new History(
-                        self,
-                        CLOCK,
-                        eventLoop.counters()::bytes,
-                        new HistoryLog(log, threads::log));
+        history = new History(self, CLOCK, eventLoop.counters()::bytes, new HistoryLog(log));
         view.recordWith(history::catalogChanged);
-        warnings = new Warnings(view, threads, !seeds.answers().isEmpty());
+        warnings = new Warnings(view, !seeds.answers().isEmpty());
         peerSearch = new PeerSearch(config, seeds, view, threads, keyWarnings);
         supervisor = new Supervisor(newEngine(self, eventLoop, transport), this);
         messageHandlers = new MessageHandlers(threads, this::answer);
@@ -137,7 +131,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         messaging = new NodeMessaging(supervisor, view, threads, messageHandlers, this::isActive);
         this.listeners.addAll(
                 List.of(counters(), view, history, warnings, messageHandlers, waits, this));
-        this.listeners.add(new DroppedInstances(log, threads::log, CLOCK));
+        this.listeners.add(new DroppedInstances(log, CLOCK));
         this.listeners.add(peerSearch.versionConflicts());
         this.listeners.addAll(listeners);
     }
@@ -157,13 +151,13 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
     }
 
     private void begin() {
-        messageHandlers.answerInBackground(
-                SelfDescription.QUESTION, question -> SelfDescription.answer(this));
+        messageHandlers.answer(SelfDescription.QUESTION, question -> SelfDescription.answer(this));
         supervisor.start();
         await(started);
         peerSearch.start(supervisor.engine().eventLoop(), this::seedsFound);
-        keySource.watch(threads.background(), cipher);
+        keySource.watch(threads.keyFile(), cipher);
         log.info("Node {} started in cluster '{}'", view.self().address(), config.cluster());
+        BackgroundLog.flush();
     }
 
     private void seedsFound(List<Address> found) {
@@ -177,7 +171,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
 
     private Engine newEngine(NodeId self, EventLoopThread eventLoop, Transport transport) {
         eventLoop.rename("gossip-" + transport.port());
-        eventLoop.firstFailure().thenAcceptAsync(Warnings::logFailure, threads::log);
+        eventLoop.firstFailure().thenAccept(Warnings::logFailure);
         Transport encrypted = new EncryptedTransport(transport, cipher, keyWarnings);
         return new Engine(config, self, eventLoop, encrypted, listeners, this);
     }
@@ -212,10 +206,6 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
 
     public NodeState view() {
         return view;
-    }
-
-    public Executor watcherThread() {
-        return threads.watchers();
     }
 
     public LocalServices services() {
@@ -349,6 +339,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
             joined.cancel(false);
             waits.close();
             messaging.close();
+            BackgroundLog.flush();
             closed.complete(null);
         }
     }

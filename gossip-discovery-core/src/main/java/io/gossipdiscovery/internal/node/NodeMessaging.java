@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -143,6 +144,8 @@ final class NodeMessaging implements Messaging {
             BiConsumer<NodeId, byte[]> onAnswer,
             Duration timeout) {
         Limits.checkMessage(name, payload);
+        Objects.requireNonNull(onAnswer, "onAnswer");
+        Objects.requireNonNull(timeout, "timeout");
         checkActive();
         List<NodeId> receivers =
                 view.members().stream()
@@ -163,7 +166,8 @@ final class NodeMessaging implements Messaging {
 
     @Override
     public Subscription answer(String name, Function<byte[], byte @Nullable []> handler) {
-        return handlers.answer(name, handler);
+        return handlers.answer(
+                Limits.checkName("name", name), Objects.requireNonNull(handler, "handler"));
     }
 
     /** Updates what the members have confirmed. Called on the event loop. */

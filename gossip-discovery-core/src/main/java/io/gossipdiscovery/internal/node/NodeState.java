@@ -32,7 +32,7 @@ import java.util.function.Supplier;
  */
 public final class NodeState implements SwimListener {
     private final ScheduledExecutorService background;
-    private final Watchers watchers = new Watchers();
+    private final Watchers watchers;
     private final AtomicBoolean isNotifying = new AtomicBoolean();
     private final AtomicLong changes = new AtomicLong();
     private volatile NodeId self;
@@ -52,6 +52,7 @@ public final class NodeState implements SwimListener {
     NodeState(NodeId self, Threads threads, Network network) {
         this.self = self;
         background = threads.background();
+        watchers = new Watchers(threads.callbacks(), System::nanoTime);
         lostCheck =
                 new LostInstanceCheck(
                         network::accepts, threads.checks(), threads.background(), System::nanoTime);

@@ -7,10 +7,10 @@ import io.gossipdiscovery.internal.history.VersionConflicts;
 import io.gossipdiscovery.internal.seeds.Seeds;
 import io.gossipdiscovery.internal.transport.EventLoopThread;
 import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.spi.BackgroundLog;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +34,7 @@ final class PeerSearch {
     /** Maximum number of addresses whose join failure is recorded. Further failures are ignored. */
     private static final int MAX_FAILURES = 256;
 
-    private static final Logger log = LoggerFactory.getLogger(Node.class);
+    private static final Logger log = BackgroundLog.getLogger(Node.class);
 
     private final GossipConfig config;
     private final Seeds seeds;
@@ -43,7 +43,7 @@ final class PeerSearch {
     private final KeyWarnings keyWarnings;
     private final VersionConflicts versionConflicts;
     private final Map<Address, String> failures = new ConcurrentHashMap<>();
-    private @Nullable Future<?> nextLookUp; // used on the thread for seeds
+    private @Nullable Future<?> nextLookUp; // used on the background thread
 
     PeerSearch(
             GossipConfig config,
@@ -57,7 +57,7 @@ final class PeerSearch {
         this.threads = threads;
         this.keyWarnings = keyWarnings;
         this.versionConflicts =
-                new VersionConflicts(line -> threads.warn("{}", line), System::nanoTime);
+                new VersionConflicts(line -> log.warn("{}", line), System::nanoTime);
     }
 
     /** Returns the listener that logs and remembers peers with other wire versions. */
@@ -71,9 +71,9 @@ final class PeerSearch {
      */
     void start(EventLoopThread eventLoop, Consumer<List<Address>> found) {
         if (seeds.isLiteral()) {
-            seeds.resolve(found); // IP addresses need no look-up, and so no thread
+            seeds.resolve(threads.seeds(), found); // IP addresses need no look-up and no timer
         } else {
-            threads.seeds().execute(() -> lookUp(found));
+            threads.background().execute(() -> lookUp(found));
         }
         eventLoop.schedule(this::warnIfAlone, WARN_SECONDS);
     }
@@ -82,9 +82,9 @@ final class PeerSearch {
         if (nextLookUp != null) {
             nextLookUp.cancel(false); // planned for an earlier engine
         }
-        seeds.resolve(found);
         long seconds = view.peers() == 0 ? LOOK_UP_SECONDS_ALONE : LOOK_UP_SECONDS;
-        nextLookUp = threads.seeds().schedule(() -> lookUp(found), seconds, TimeUnit.SECONDS);
+        nextLookUp = threads.background().schedule(() -> lookUp(found), seconds, TimeUnit.SECONDS);
+        seeds.resolve(threads.seeds(), found);
     }
 
     /** Records the result of a TCP connection attempt, so {@link #explain} can report it. */
@@ -121,12 +121,9 @@ final class PeerSearch {
     }
 
     private void warnIfAlone() {
-        if (view.peers() == 0) {
-            threads.log(this::logAlone);
+        if (view.peers() > 0) {
+            return;
         }
-    }
-
-    private void logAlone() {
         List<String> tried = explain();
         if (view.self().address().isLoopback() && seeds.isLiteral() && seeds.isLoopback()) {
             log.info(

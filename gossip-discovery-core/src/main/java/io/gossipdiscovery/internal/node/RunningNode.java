@@ -93,7 +93,7 @@ public final class RunningNode implements GossipDiscovery {
 
     @Override
     public Subscription watch(Consumer<Catalog> watcher) {
-        return watch(this::catalog, watcher, node.watcherThread());
+        return watch(this::catalog, watcher, Runnable::run); // on a thread of the node's pool
     }
 
     @Override

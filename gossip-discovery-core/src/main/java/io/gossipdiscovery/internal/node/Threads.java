@@ -1,11 +1,9 @@
 package io.gossipdiscovery.internal.node;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionHandler;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.SynchronousQueue;
@@ -15,46 +13,36 @@ import java.util.concurrent.TimeUnit;
 /**
  * The threads of a node besides its event loop. All are daemons and end if they have no work. After
  * {@link #close}, they ignore tasks.
+ *
+ * <p>Only tasks that never block share a thread, the one of {@link #background}. Anything that may
+ * block, and all code of the application, gets a thread that nothing else is waiting for.
  */
 final class Threads {
-    private static final Logger log = LoggerFactory.getLogger(Node.class);
-
     private static final long IDLE_SECONDS = 10;
 
     /** Maximum time that {@link #close} waits for a running task of each executor. */
     private static final long CLOSE_MILLIS = 1_000;
-
-    /** Background queue length at which further log lines are dropped. */
-    private static final int MAX_WAITING = 1024;
 
     /** Number of lost instances that are checked at the same time. The others wait. */
     private static final int MAX_CHECKS = 16;
 
     private final int port;
     private final ExecutorService events;
-    private final ExecutorService questions;
-    private final ExecutorService watchers;
+    private final ExecutorService callbacks;
     private final ExecutorService futures;
+    private final ExecutorService seeds;
     private final ScheduledThreadPoolExecutor background;
-    private final ScheduledThreadPoolExecutor seeds;
+    private final ScheduledThreadPoolExecutor keyFile;
     private final ScheduledThreadPoolExecutor checks;
 
     Threads(int port) {
         this.port = port;
         events = newCallbackThread("subscribers");
-        questions = newCallbackThread("questions");
-        watchers = newCallbackThread("watchers");
-        futures =
-                new ThreadPoolExecutor(
-                        0,
-                        Integer.MAX_VALUE,
-                        IDLE_SECONDS,
-                        TimeUnit.SECONDS,
-                        new SynchronousQueue<>(),
-                        task -> new NodeThread(this, task, "gossip-futures-" + port),
-                        (task, closed) -> task.run());
+        callbacks = growingPool("callbacks", new ThreadPoolExecutor.DiscardPolicy());
+        futures = growingPool("futures", (task, closed) -> task.run());
+        seeds = growingPool("seeds", new ThreadPoolExecutor.DiscardPolicy());
         background = executor("gossip-background-" + port);
-        seeds = executor("gossip-seeds-" + port);
+        keyFile = executor("gossip-keys-" + port);
         checks = executor("gossip-checks-" + port);
         checks.setCorePoolSize(MAX_CHECKS);
     }
@@ -69,14 +57,12 @@ final class Threads {
         return events;
     }
 
-    /** Returns the thread for the handlers of {@link NodeMessaging#answer}. */
-    Executor questions() {
-        return questions;
-    }
-
-    /** Returns the thread for watchers of the catalog. */
-    Executor watchers() {
-        return watchers;
+    /**
+     * Returns the pool for watchers and for the handlers of questions. It starts another thread if
+     * all are busy. Each watcher and each handler uses at most one of them at a time.
+     */
+    Executor callbacks() {
+        return callbacks;
     }
 
     /**
@@ -88,30 +74,24 @@ final class Threads {
         return futures;
     }
 
-    /** Returns the executor for short tasks that may block, such as writing a log line. */
+    /** Returns the thread for timers and other short tasks of the node, which must not block. */
     ScheduledExecutorService background() {
         return background;
     }
 
-    /** Returns the executor for look-ups of seeds, which may block for long. */
-    ScheduledExecutorService seeds() {
+    /** Returns the pool for look-ups of seeds, which uses one thread for each running look-up. */
+    Executor seeds() {
         return seeds;
+    }
+
+    /** Returns the thread that reads the key file. */
+    ScheduledExecutorService keyFile() {
+        return keyFile;
     }
 
     /** Returns the threads that connect to lost instances. */
     Executor checks() {
         return checks;
-    }
-
-    /** Writes a log line in the background, because a log that blocks must not stop the node. */
-    void log(Runnable line) {
-        if (background.getQueue().size() < MAX_WAITING) {
-            background.execute(line);
-        }
-    }
-
-    void warn(String message, Object... arguments) {
-        log(() -> log.warn(message, arguments));
     }
 
     /** Runs a shutdown task on its own thread, so that {@link #close} does not interrupt it. */
@@ -127,14 +107,15 @@ final class Threads {
     }
 
     /**
-     * Ends all threads. Waits a moment for running tasks, except for look-ups of seeds and checks
-     * of instances.
+     * Ends all threads. Waits a moment for running tasks, except for those that wait for the
+     * network or for a file.
      */
     void close() {
         seeds.shutdownNow();
+        keyFile.shutdown();
         checks.shutdownNow();
         futures.shutdown(); // not interrupted: the application may continue its own work there
-        List<ExecutorService> ending = List.of(background, events, questions, watchers);
+        List<ExecutorService> ending = List.of(background, events, callbacks);
         ending.forEach(ExecutorService::shutdown);
         if (isCurrent()) {
             return;
@@ -147,6 +128,17 @@ final class Threads {
             Thread.currentThread().interrupt();
         }
         ending.forEach(ExecutorService::shutdownNow);
+    }
+
+    private ExecutorService growingPool(String name, RejectedExecutionHandler afterClose) {
+        return new ThreadPoolExecutor(
+                0,
+                Integer.MAX_VALUE,
+                IDLE_SECONDS,
+                TimeUnit.SECONDS,
+                new SynchronousQueue<>(),
+                task -> new NodeThread(this, task, "gossip-" + name + "-" + port),
+                afterClose);
     }
 
     private ScheduledThreadPoolExecutor executor(String name) {

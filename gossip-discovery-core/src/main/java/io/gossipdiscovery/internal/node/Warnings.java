@@ -6,9 +6,9 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.spi.BackgroundLog;
 
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -28,10 +28,9 @@ final class Warnings implements SwimListener {
      */
     private static final Duration REMEMBERED = Duration.ofMinutes(10);
 
-    private static final Logger log = LoggerFactory.getLogger(Node.class);
+    private static final Logger log = BackgroundLog.getLogger(Node.class);
 
     private final NodeState view;
-    private final Threads threads;
     private final boolean hasSeeds;
     private final AtomicBoolean hasWarnedAboutEvents = new AtomicBoolean();
 
@@ -44,10 +43,9 @@ final class Warnings implements SwimListener {
     private volatile boolean isUnreached;
     private boolean ignoresMetadata;
 
-    Warnings(NodeState view, Threads threads, boolean hasSeeds) {
+    Warnings(NodeState view, boolean hasSeeds) {
         this.hasSeeds = hasSeeds;
         this.view = view;
-        this.threads = threads;
     }
 
     /** Returns whether other nodes seem unable to reach the advertised address. */
@@ -74,9 +72,9 @@ final class Warnings implements SwimListener {
         }
         isUnreached = !isReachable;
         if (isReachable) {
-            threads.log(() -> log.info("Other nodes can reach {} now", view.self().address()));
+            log.info("Other nodes can reach {} now", view.self().address());
         } else {
-            threads.warn(
+            log.warn(
                     "Other nodes cannot reach this node at {}, and stop calling its instances. If this machine has got another IP address, restart the application. Otherwise set advertise.address and advertise.port to where they can reach it, and open the port for UDP and TCP.",
                     view.self().address());
         }
@@ -91,7 +89,7 @@ final class Warnings implements SwimListener {
                     && instance.port() == port) {
                 reported.put(instance.key(), Instant.now());
                 if (!known.contains(instance)) {
-                    threads.warn(
+                    log.warn(
                             "Node {} cannot connect to {} at {}:{}, although this application is"
                                     + " running. Check that this is the address that callers should"
                                     + " use (gossip.discovery.registration.host and port), that no"
@@ -114,12 +112,12 @@ final class Warnings implements SwimListener {
             return;
         }
         if (!members.isEmpty()) {
-            threads.warn(
+            log.warn(
                     "This node leaves before {} members have confirmed its last events or cache evictions, among them {}. It tells them that they have missed events. To wait longer, raise shutdown.grace.",
                     members.size(),
                     members.get(0).address());
         } else {
-            threads.warn(
+            log.warn(
                     "This node stops before other nodes have confirmed its last events or cache evictions. If other nodes are running, they may never get them. It knows {} other nodes.",
                     view.peers());
         }
@@ -129,7 +127,7 @@ final class Warnings implements SwimListener {
     public void packetRejected(Address about, Rejection reason) {
         if (reason == Rejection.METADATA_LIMIT && !ignoresMetadata) {
             ignoresMetadata = true;
-            threads.warn(
+            log.warn(
                     "The metadata of all nodes together needs too much memory. This node ignores"
                             + " new metadata of {} and may not find its services. Register less"
                             + " metadata. Further cases are only counted"

@@ -1,41 +1,56 @@
 package io.gossipdiscovery.internal.node;
 
 import io.gossipdiscovery.model.Subscription;
+import io.gossipdiscovery.spi.BackgroundLog;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Callbacks of the application that receive new snapshots, such as catalogs.
+ * Callbacks of the application that receive new snapshots, such as catalogs. Thread-safe.
  *
- * <p>Each watcher runs on its own executor, one call at a time, and gets the latest snapshot. A
- * slow watcher skips snapshots, so at most one call per watcher waits. If a watcher throws, the
- * exception is logged and the watcher gets the next snapshot.
- *
- * <p>Thread-safe. {@link #changed} passes tasks to the executors of the application, which may
- * block: do not call it on the event loop.
+ * <p>A watcher brings three pieces of application code: the supplier of its snapshot, the consumer,
+ * and the executor that runs both. Each of them may block or throw, so {@link #changed} calls none
+ * of them. It only starts a task in the node's pool, which hands the call to the watcher's
+ * executor. Each watcher has at most one call that waits or runs, so a slow watcher skips snapshots
+ * and occupies at most one thread.
  */
-public final class Watchers {
-    private static final Logger log = LoggerFactory.getLogger(Watchers.class);
+final class Watchers {
+    /** A change that finds a watcher busy with one call for this long causes a warning. */
+    static final long SLOW_CALL_SECONDS = 10;
 
+    private static final Logger log = BackgroundLog.getLogger(Watchers.class);
+
+    private final Executor pool;
+    private final LongSupplier nanoTime;
     private final List<Watch<?>> watches = new CopyOnWriteArrayList<>();
     private volatile boolean closed;
 
     /**
+     * Creates an empty list of watchers.
+     *
+     * @param pool must start another thread if all of its threads are busy
+     */
+    Watchers(Executor pool, LongSupplier nanoTime) {
+        this.pool = pool;
+        this.nanoTime = nanoTime;
+    }
+
+    /**
      * Adds a watcher and passes it the current snapshot. Does nothing after {@link #close}.
      *
-     * @param latest returns the current snapshot; must be thread-safe
+     * @param latest returns the current snapshot
      */
-    public <T> Subscription add(
-            Supplier<T> latest, Consumer<? super T> watcher, Executor executor) {
+    <T> Subscription add(Supplier<T> latest, Consumer<? super T> watcher, Executor executor) {
         Watch<T> watch = new Watch<>(latest, watcher, executor);
         watches.add(watch);
         if (closed) {
@@ -45,31 +60,42 @@ public final class Watchers {
         return watch;
     }
 
-    public boolean isWatched() {
+    boolean isWatched() {
         return !watches.isEmpty();
     }
 
-    /** Passes the current snapshot to all watchers that have not seen it. */
-    public void changed() {
+    /** Passes the current snapshot to all watchers that have not seen it. Does not block. */
+    void changed() {
         watches.forEach(Watch::changed);
     }
 
     /** Removes all watchers. */
-    public void close() {
+    void close() {
         closed = true;
         watches.forEach(Watch::close);
     }
 
-    private final class Watch<T> implements Subscription, Runnable {
+    private final class Watch<T> implements Subscription {
         private final Supplier<T> latest;
         private final Consumer<? super T> watcher;
         private final Executor executor;
-
-        /** Whether a call to the watcher is already queued on the executor. */
-        private final AtomicBoolean isWaiting = new AtomicBoolean();
-
         private volatile boolean isClosed;
-        private volatile @Nullable T seen;
+
+        /** The snapshot of the previous call. Only the running call uses it. */
+        private @Nullable T seen;
+
+        // The remaining fields are guarded by this object, which no application code runs under.
+
+        /** Whether a call is waiting for the executor or running. */
+        private boolean isBusy;
+
+        /** Whether there was a change after the latest call began. */
+        private boolean isOutdated;
+
+        /** The thread of the running call, until that call ends or is reported as slow. */
+        private @Nullable Thread caller;
+
+        private long callStartNanos;
 
         Watch(Supplier<T> latest, Consumer<? super T> watcher, Executor executor) {
             this.latest = latest;
@@ -78,28 +104,73 @@ public final class Watchers {
         }
 
         void changed() {
-            if (!isClosed && latest.get() != seen && isWaiting.compareAndSet(false, true)) {
-                try {
-                    executor.execute(this);
-                } catch (RuntimeException | Error e) { // the next change tries again
-                    isWaiting.set(false);
+            if (!isClosed && needsCall()) {
+                submit(pool, () -> submit(executor, this::call));
+            }
+        }
+
+        /** Records a change, and returns true unless a call is already waiting or running. */
+        private synchronized boolean needsCall() {
+            isOutdated = true;
+            if (isBusy) {
+                warnIfSlow();
+                return false;
+            }
+            isBusy = true;
+            return true;
+        }
+
+        private void submit(Executor to, Runnable task) {
+            try {
+                to.execute(task);
+            } catch (Throwable e) { // the next change tries again
+                callEnded();
+                if (!isClosed) {
                     log.warn("The executor of a watcher failed", e);
                 }
             }
         }
 
-        /** Calls the watcher with the latest snapshot. Synchronized so calls do not overlap. */
-        @Override
-        public synchronized void run() {
-            isWaiting.set(false);
-            T snapshot = latest.get();
-            if (!isClosed && snapshot != seen) {
-                seen = snapshot;
-                try {
+        private void call() {
+            callStarted();
+            try {
+                T snapshot = isClosed ? seen : latest.get();
+                if (snapshot != seen && !isClosed) {
+                    seen = snapshot;
                     watcher.accept(snapshot);
-                } catch (Throwable e) { // code of the application may throw anything
-                    log.warn("A watcher failed", e);
                 }
+            } catch (Throwable e) { // code of the application may throw anything
+                log.warn("A watcher failed. It is called again after the next change", e);
+            } finally {
+                if (callEnded()) {
+                    changed();
+                }
+            }
+        }
+
+        private synchronized void callStarted() {
+            isOutdated = false;
+            caller = Thread.currentThread();
+            callStartNanos = nanoTime.getAsLong();
+        }
+
+        /** Returns whether there was a change that the call may have missed. */
+        private synchronized boolean callEnded() {
+            isBusy = false;
+            caller = null;
+            return isOutdated;
+        }
+
+        private void warnIfSlow() {
+            Thread thread = caller;
+            long seconds = TimeUnit.NANOSECONDS.toSeconds(nanoTime.getAsLong() - callStartNanos);
+            if (thread != null && seconds >= SLOW_CALL_SECONDS) {
+                caller = null;
+                log.warn(
+                        "A watcher has not returned for {} s, and learns of no changes until it does. Its thread {} is at {}",
+                        seconds,
+                        thread.getName(),
+                        Arrays.toString(thread.getStackTrace()));
             }
         }
 

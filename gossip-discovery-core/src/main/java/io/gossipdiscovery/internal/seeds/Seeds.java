@@ -3,24 +3,26 @@ package io.gossipdiscovery.internal.seeds;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.diagnostics.SeedLookup;
 import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.spi.BackgroundLog;
 
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
  * Combines seed sources and caches the latest result of each. If a source fails, its previous
- * addresses stay in use. Thread-safe, but only one thread may call {@code resolve}.
+ * addresses stay in use. Thread-safe.
  */
 public final class Seeds implements SeedSource {
     private static final String SRV = "srv:";
     private static final String FILE = "file:";
-    private static final Logger log = LoggerFactory.getLogger(Seeds.class);
+    private static final Logger log = BackgroundLog.getLogger(Seeds.class);
 
     private final List<Source> sources;
 
@@ -82,24 +84,37 @@ public final class Seeds implements SeedSource {
 
     @Override
     public List<Address> resolve() {
-        resolve(found -> {});
+        resolve(Runnable::run, found -> {});
         return addresses();
     }
 
     /**
-     * Resolves the sources in order. Passes the addresses to {@code found} as they become known.
+     * Starts a look-up of each source whose previous look-up has ended, so that a source that
+     * blocks delays no other one.
+     *
+     * @param executor runs the look-ups
+     * @param found gets all known addresses now and after each look-up, one call at a time. It gets
+     *     an empty list only if all sources have answered. It must not block
      */
-    public void resolve(Consumer<List<Address>> found) {
+    public void resolve(Executor executor, Consumer<List<Address>> found) {
+        report(found);
         for (Source source : sources) {
-            if (!source.isLiteral()) {
-                List<Address> known = addresses();
-                if (!known.isEmpty()) {
-                    found.accept(known); // the look-up may take long
-                }
-                source.lookUp();
+            if (!source.isLiteral() && !source.isLookingUp.get()) {
+                executor.execute(
+                        () -> {
+                            source.lookUpUnlessBusy();
+                            report(found);
+                        });
             }
         }
-        found.accept(addresses());
+    }
+
+    private synchronized void report(Consumer<List<Address>> found) {
+        boolean isComplete = sources.stream().allMatch(source -> source.hasAnswered);
+        List<Address> known = addresses();
+        if (isComplete || !known.isEmpty()) {
+            found.accept(known);
+        }
     }
 
     /**
@@ -144,14 +159,16 @@ public final class Seeds implements SeedSource {
 
     private static final class Source {
         private final SeedSource source;
+        private final AtomicBoolean isLookingUp = new AtomicBoolean();
         private volatile SeedLookup answer;
+        private volatile boolean hasAnswered;
         private boolean isFailing;
 
         Source(SeedSource source) {
             this.source = source;
             answer = new SeedLookup(source.toString(), List.of(), "no answer yet");
             if (isLiteral()) {
-                lookUp();
+                lookUpUnlessBusy();
             }
         }
 
@@ -159,7 +176,18 @@ public final class Seeds implements SeedSource {
             return source instanceof HostSeed host && host.isLiteral();
         }
 
-        void lookUp() {
+        void lookUpUnlessBusy() {
+            if (isLookingUp.compareAndSet(false, true)) {
+                try {
+                    lookUp();
+                } finally {
+                    hasAnswered = true;
+                    isLookingUp.set(false);
+                }
+            }
+        }
+
+        private void lookUp() {
             try {
                 answer = new SeedLookup(answer.source(), List.copyOf(source.resolve()), "");
                 if (isFailing) {

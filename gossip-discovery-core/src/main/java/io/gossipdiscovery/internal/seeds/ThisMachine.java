@@ -1,9 +1,9 @@
 package io.gossipdiscovery.internal.seeds;
 
 import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.spi.BackgroundLog;
 
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /** Tells which addresses this machine has, and which of them leads to a seed. */
 public final class ThisMachine {
-    private static final Logger log = LoggerFactory.getLogger(ThisMachine.class);
+    private static final Logger log = BackgroundLog.getLogger(ThisMachine.class);
 
     private ThisMachine() {}
 

@@ -1,6 +1,7 @@
 package io.gossipdiscovery.internal.transport;
 
 import io.gossipdiscovery.internal.metrics.Counters;
+import io.gossipdiscovery.spi.BackgroundLog;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelException;
 import io.netty.channel.DefaultEventLoop;
@@ -9,7 +10,6 @@ import io.netty.util.concurrent.FastThreadLocalThread;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -30,7 +30,7 @@ public final class EventLoopThread implements Executor, AutoCloseable {
     /** Maximum time that {@link #close} waits for the thread to end. */
     private static final long CLOSE_MILLIS = 2_000;
 
-    private static final Logger log = LoggerFactory.getLogger(EventLoopThread.class);
+    private static final Logger log = BackgroundLog.getLogger(EventLoopThread.class);
 
     private final OpenSockets sockets;
     private final EventLoop loop;

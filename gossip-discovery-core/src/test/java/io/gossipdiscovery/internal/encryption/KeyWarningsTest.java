@@ -7,18 +7,21 @@ import io.gossipdiscovery.model.Address;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.slf4j.LoggerFactory;
+import org.slf4j.event.EventRecordingLogger;
+import org.slf4j.event.SubstituteLoggingEvent;
+import org.slf4j.helpers.SubstituteLogger;
 
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 class KeyWarningsTest {
     private static final Address OTHER = Address.parse("10.0.0.8:7946");
 
-    private final List<Runnable> lines = new ArrayList<>();
+    private final Queue<SubstituteLoggingEvent> lines = new ConcurrentLinkedQueue<>();
     private final KeyWarnings warnings =
-            new KeyWarnings(LoggerFactory.getLogger(KeyWarningsTest.class), lines::add);
+            new KeyWarnings(
+                    new EventRecordingLogger(new SubstituteLogger("test", lines, false), lines));
 
     @ParameterizedTest
     @CsvSource({

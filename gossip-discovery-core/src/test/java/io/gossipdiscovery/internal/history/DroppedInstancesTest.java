@@ -6,20 +6,24 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeId;
 
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
+import org.slf4j.event.EventRecordingLogger;
+import org.slf4j.event.SubstituteLoggingEvent;
+import org.slf4j.helpers.SubstituteLogger;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 class DroppedInstancesTest {
     private static final NodeId OWNER = new NodeId(Address.parse("10.0.0.8:7946"), 1);
 
     private Instant now = Instant.parse("2030-01-01T00:00:00Z");
-    private final List<Runnable> lines = new ArrayList<>();
+    private final Queue<SubstituteLoggingEvent> lines = new ConcurrentLinkedQueue<>();
     private final DroppedInstances dropped =
-            new DroppedInstances(LoggerFactory.getLogger(getClass()), lines::add, () -> now);
+            new DroppedInstances(
+                    new EventRecordingLogger(new SubstituteLogger("test", lines, false), lines),
+                    () -> now);
 
     @Test
     void eachCaseIsLoggedOnceEvenAfterARestartOfItsNode() {

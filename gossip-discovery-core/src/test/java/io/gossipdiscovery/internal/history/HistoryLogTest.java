@@ -26,8 +26,7 @@ class HistoryLogTest {
     private final Queue<SubstituteLoggingEvent> lines = new ArrayDeque<>();
     private final HistoryLog log =
             new HistoryLog(
-                    new EventRecordingLogger(new SubstituteLogger("test", lines, false), lines),
-                    Runnable::run);
+                    new EventRecordingLogger(new SubstituteLogger("test", lines, false), lines));
 
     @Test
     void aLineNamesTheServiceAndItsAddress() {

@@ -2,21 +2,29 @@ package io.gossipdiscovery.internal.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.model.Subscription;
+import io.gossipdiscovery.spi.BackgroundLog;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
+@Isolated // replaces System.err
 class WatchersTest {
     private int latest;
-    private final Watchers watchers = new Watchers();
+    private long nowNanos;
+    private final Watchers watchers = new Watchers(Runnable::run, () -> nowNanos);
     private final Deque<Runnable> waiting = new ArrayDeque<>();
     private final List<Integer> seen = new ArrayList<>();
 
@@ -41,26 +49,46 @@ class WatchersTest {
     }
 
     @Test
-    void callsOfOneWatcherDoNotOverlap() throws InterruptedException {
-        List<Thread> others = new ArrayList<>();
+    void callsOfOneWatcherDoNotOverlap() {
         watch(
                 snapshot -> {
-                    if (others.isEmpty()) {
+                    if (snapshot == 0) {
                         publish(1);
                         publish(2);
-                        Thread other = new Thread(waiting.remove());
-                        others.add(other);
-                        other.start();
-                        while (other.getState() == Thread.State.RUNNABLE) {
-                            Thread.onSpinWait();
-                        }
                     }
-                    seen.add(snapshot);
+                    seen.add(waiting.isEmpty() ? snapshot : -1);
                 },
                 waiting::add);
         runAll();
-        others.get(0).join();
         assertThat(seen).containsExactly(0, 2);
+    }
+
+    @Test
+    void aWatcherThatDoesNotReturnIsLoggedOnce() {
+        watch(
+                snapshot -> {
+                    if (snapshot == 0) {
+                        nowNanos += TimeUnit.SECONDS.toNanos(Watchers.SLOW_CALL_SECONDS - 1);
+                        publish(1);
+                        nowNanos += TimeUnit.SECONDS.toNanos(1);
+                        publish(2);
+                        publish(3);
+                    }
+                },
+                waiting::add);
+        PrintStream console = System.err;
+        ByteArrayOutputStream log = new ByteArrayOutputStream();
+        System.setErr(new PrintStream(log, true));
+        try {
+            runAll();
+            BackgroundLog.getLogger(getClass()).warn("The end");
+            Await.until("the log is written", () -> log.toString().contains("The end"));
+        } finally {
+            System.setErr(console);
+        }
+        assertThat(log.toString())
+                .containsOnlyOnce("A watcher has not returned")
+                .contains("for 10 s", "aWatcherThatDoesNotReturnIsLoggedOnce");
     }
 
     @Test

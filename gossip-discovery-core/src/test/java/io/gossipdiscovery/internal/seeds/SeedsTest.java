@@ -22,7 +22,7 @@ class SeedsTest {
     void addressesAreKnownBeforeTheLookUp() {
         Seeds seeds = Seeds.parse(List.of("127.0.0.8:1", "[::1]:2", "127.0.0.8:1", "localhost:3"));
         List<List<Address>> found = new ArrayList<>();
-        seeds.resolve(found::add);
+        seeds.resolve(Runnable::run, found::add);
         assertThat(found.get(0)).containsExactlyInAnyOrder(EIGHT, Address.parse("[::1]:2"));
         assertThat(found.get(1)).contains(EIGHT, Address.parse("127.0.0.1:3"));
     }

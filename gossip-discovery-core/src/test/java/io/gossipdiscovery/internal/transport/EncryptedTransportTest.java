@@ -16,17 +16,20 @@ import io.gossipdiscovery.model.Address;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
+import org.slf4j.event.EventRecordingLogger;
+import org.slf4j.event.SubstituteLoggingEvent;
+import org.slf4j.helpers.SubstituteLogger;
 
 import java.io.IOException;
 import java.net.InetAddress;
 import java.security.SecureRandom;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 class EncryptedTransportTest {
     private final EventLoopThread eventLoop = EventLoopThread.open(new Counters());
-    private final List<Runnable> warnings = new CopyOnWriteArrayList<>();
+    private final Queue<SubstituteLoggingEvent> warnings = new ConcurrentLinkedQueue<>();
 
     @AfterEach
     void close() {
@@ -42,7 +45,9 @@ class EncryptedTransportTest {
                 new EncryptedTransport(
                         SocketTransport.bind(eventLoop, ip, 0, TcpLimits.DEFAULT),
                         new PacketCipher("default", keys, new SecureRandom()),
-                        new KeyWarnings(LoggerFactory.getLogger(getClass()), warnings::add));
+                        new KeyWarnings(
+                                new EventRecordingLogger(
+                                        new SubstituteLogger("test", warnings, false), warnings)));
         eventLoop.loop().submit(() -> encrypted.open(end)).syncUninterruptibly();
         Address address = Address.of(ip, encrypted.port());
 

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.events;
 
+import java.util.Objects;
 import java.util.function.Function;
 
 /**
@@ -14,4 +15,14 @@ import java.util.function.Function;
  *
  * @param answer must return quickly, because questions are answered one at a time
  */
-public record QuestionHandler<Q>(Class<Q> type, Function<Q, ?> answer) {}
+public record QuestionHandler<Q>(Class<Q> type, Function<Q, ?> answer) {
+    /**
+     * Checks the components.
+     *
+     * @throws NullPointerException if a component is null
+     */
+    public QuestionHandler {
+        Objects.requireNonNull(type, "type");
+        Objects.requireNonNull(answer, "answer");
+    }
+}

@@ -19,6 +19,7 @@ import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 class ChangePublisherTest {
@@ -27,16 +28,19 @@ class ChangePublisherTest {
 
     private final SingleNode single = new SingleNode();
     private final List<Object> events = new CopyOnWriteArrayList<>();
+    private final CompletableFuture<Void> testEnded = new CompletableFuture<>();
     private final ChangePublisher publisher =
             new ChangePublisher(single.node, this::receive, Router.create());
 
     @BeforeEach
     void start() {
         publisher.start();
+        awaitHeartbeats(1);
     }
 
     @AfterEach
     void close() {
+        testEnded.complete(null);
         publisher.stop();
         single.close();
     }
@@ -82,7 +86,7 @@ class ChangePublisherTest {
     void eachChangeHasAHeartbeatWithANewValue() {
         register(CART);
         await().atMost(LIMIT).until(() -> services().size() == 1);
-        awaitHeartbeat();
+        awaitHeartbeats(2);
         int before = heartbeats().size();
         register(CART.withVersion("2"));
         await().atMost(LIMIT).until(() -> heartbeats().size() > before);
@@ -94,7 +98,7 @@ class ChangePublisherTest {
     void withoutAChangeThereIsNoEvent() {
         register(CART);
         await().atMost(LIMIT).until(() -> services().size() == 1);
-        awaitHeartbeat();
+        awaitHeartbeats(2);
         int before = heartbeats().size();
 
         register(CART);
@@ -114,15 +118,42 @@ class ChangePublisherTest {
         await().atMost(LIMIT).until(() -> services().size() == 2);
     }
 
-    /** Waits for the heartbeat that follows the event of a changed service. */
-    private void awaitHeartbeat() {
-        await().atMost(LIMIT).until(() -> events.get(events.size() - 1) instanceof HeartbeatEvent);
+    @Test
+    void anErrorOfAListenerDoesNotHideTheOtherServicesOfAChange() {
+        Instance first = Instance.of("billing", "error", "127.0.0.1", 8081);
+        single.node.discovery().replace(List.of(), List.of(first, CART));
+
+        await().atMost(LIMIT).until(() -> services().size() == 2);
+    }
+
+    /** A gateway refreshes its routes with each heartbeat. */
+    @Test
+    void aListenerThatBlocksDelaysNoHeartbeat() {
+        register(Instance.of("cart", "blocks", "127.0.0.1", 8080));
+        await().atMost(LIMIT).until(() -> services().size() == 1);
+        awaitHeartbeats(2);
+
+        register(CART);
+
+        awaitHeartbeats(3);
+    }
+
+    private void awaitHeartbeats(int count) {
+        await().atMost(LIMIT).until(() -> heartbeats().size() == count);
     }
 
     private void receive(Object event) {
         events.add(event);
         if (event.toString().contains("fails")) {
             throw new IllegalStateException("on purpose");
+        }
+        if (event instanceof ServiceInstancesChangedEvent changed) {
+            if (changed.service().equals("billing")) {
+                throw new AssertionError("on purpose");
+            }
+            if (changed.toString().contains("blocks")) {
+                testEnded.join();
+            }
         }
     }
 

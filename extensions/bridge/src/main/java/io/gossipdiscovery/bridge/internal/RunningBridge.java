@@ -19,10 +19,10 @@ import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.Counters;
 import io.gossipdiscovery.bridge.internal.runtime.Ports;
 import io.gossipdiscovery.model.Subscription;
+import io.gossipdiscovery.spi.BackgroundLog;
 import io.netty.channel.EventLoopGroup;
 
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import java.net.InetSocketAddress;
 import java.util.Collections;
@@ -35,7 +35,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Wires the parts of a bridge together, and starts and stops them. */
 public final class RunningBridge implements Bridge {
-    private static final Logger log = LoggerFactory.getLogger(RunningBridge.class);
+    private static final Logger log = BackgroundLog.getLogger(RunningBridge.class);
 
     /** Maximum time that {@link #close} waits for the event loop. */
     private static final long CLOSE_SECONDS = 5;
@@ -74,7 +74,8 @@ public final class RunningBridge implements Bridge {
                 .forEach((api, address) -> addresses.put(api, listen(api, address)));
         addresses.forEach(
                 (api, address) -> log.info("The bridge serves {} at {}", api, Ports.text(address)));
-        security.start(context.loop());
+        security.start();
+        BackgroundLog.flush();
     }
 
     private InetSocketAddress serveEureka(InetSocketAddress address) {
@@ -139,6 +140,7 @@ public final class RunningBridge implements Bridge {
 
     @Override
     public void close() {
+        security.close();
         subscriptions.forEach(Subscription::close);
         thread.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS)
                 .awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);

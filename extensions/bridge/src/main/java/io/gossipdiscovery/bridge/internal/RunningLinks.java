@@ -14,13 +14,13 @@ import io.gossipdiscovery.bridge.internal.runtime.Ports;
 import io.gossipdiscovery.bridge.sites.Links;
 import io.gossipdiscovery.bridge.sites.SitesConfig;
 import io.gossipdiscovery.model.Subscription;
+import io.gossipdiscovery.spi.BackgroundLog;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -36,7 +36,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Wires the parts of the links together, and starts and stops them. */
 public final class RunningLinks implements Links {
-    private static final Logger log = LoggerFactory.getLogger(RunningLinks.class);
+    private static final Logger log = BackgroundLog.getLogger(RunningLinks.class);
 
     /** Time between two looks at the state of each link. */
     private static final long TICK_MILLIS = 100;

@@ -6,16 +6,18 @@ import io.gossipdiscovery.bridge.BridgeSettingException;
 import io.gossipdiscovery.bridge.internal.access.Tokens;
 import io.gossipdiscovery.bridge.internal.http.Gate;
 import io.gossipdiscovery.bridge.internal.runtime.Ports;
+import io.gossipdiscovery.spi.BackgroundLog;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.util.concurrent.DefaultThreadFactory;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
@@ -23,7 +25,7 @@ import javax.net.ssl.SSLException;
 
 /** Checks that the settings protect each port, and reads the tokens and the certificate. */
 final class Security {
-    private static final Logger log = LoggerFactory.getLogger(RunningBridge.class);
+    private static final Logger log = BackgroundLog.getLogger(RunningBridge.class);
 
     /** Time between two looks at the token file. */
     private static final long RELOAD_SECONDS = 2;
@@ -31,6 +33,11 @@ final class Security {
     private final BridgeConfig config;
     private final @Nullable Tokens tokens;
     private final @Nullable SslContext tls;
+
+    /** Reading a file may block, so the event loop does not do it. */
+    private final ScheduledExecutorService tokenReader =
+            Executors.newSingleThreadScheduledExecutor(
+                    new DefaultThreadFactory("gossip-bridge-tokens", true));
 
     /**
      * Checks the settings.
@@ -85,7 +92,7 @@ final class Security {
     }
 
     /** Warns of open ports, and begins to watch the token file. */
-    void start(ScheduledExecutorService loop) {
+    void start() {
         for (Api api : config.open()) {
             log.warn(
                     "The bridge's port for {} is open: everybody who reaches it can {} without a token. Protect it with a firewall.",
@@ -95,9 +102,14 @@ final class Security {
                             : "list your instances");
         }
         if (tokens != null) {
-            loop.scheduleWithFixedDelay(
+            tokenReader.scheduleWithFixedDelay(
                     tokens::reload, RELOAD_SECONDS, RELOAD_SECONDS, TimeUnit.SECONDS);
         }
+    }
+
+    /** Stops watching the token file. */
+    void close() {
+        tokenReader.shutdown();
     }
 
     Gate gate(Api api) {

@@ -4,10 +4,10 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.spi.BackgroundLog;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import java.util.HashMap;
 import java.util.Locale;
@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  * as any agent can. Not thread-safe.
  */
 final class FixedService {
-    private static final Logger log = LoggerFactory.getLogger(FixedService.class);
+    private static final Logger log = BackgroundLog.getLogger(FixedService.class);
     private static final Pattern OPTION =
             Pattern.compile("([^=]+)=(?:(?:\\[(.+)]|([^:]+)):)?(\\d{1,5})");
     private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d+){3}|::1");

@@ -4,10 +4,10 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.spi.BackgroundLog;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.net.ConnectException;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /** The instance of a program, whose status follows the program's port and health. */
 final class Registration {
-    private static final Logger log = LoggerFactory.getLogger(Registration.class);
+    private static final Logger log = BackgroundLog.getLogger(Registration.class);
 
     /** Time between two checks, and the same until the port accepts for the first time. */
     private static final long CHECK_MILLIS = 1_000;

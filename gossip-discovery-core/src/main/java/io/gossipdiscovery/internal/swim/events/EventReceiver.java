@@ -1,6 +1,5 @@
 package io.gossipdiscovery.internal.swim.events;
 
-import io.gossipdiscovery.internal.common.LruMap;
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
 import io.gossipdiscovery.internal.swim.membership.MemberChange;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
@@ -13,6 +12,7 @@ import io.gossipdiscovery.messaging.UserEvent;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.spi.LruMap;
 
 import java.util.Map;
 import java.util.concurrent.TimeUnit;

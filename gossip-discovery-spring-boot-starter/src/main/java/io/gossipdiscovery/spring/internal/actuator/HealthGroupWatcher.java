@@ -3,13 +3,13 @@ package io.gossipdiscovery.spring.internal.actuator;
 import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.PREFIX;
 
 import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.spi.BackgroundLog;
 import io.gossipdiscovery.spring.internal.node.DaemonThreads;
 import io.gossipdiscovery.spring.internal.registration.GossipAutoServiceRegistration;
 import io.gossipdiscovery.spring.internal.settings.InvalidGossipPropertyException;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.context.SmartLifecycle;
@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 public final class HealthGroupWatcher implements SmartLifecycle {
     private static final String PROPERTY = PREFIX + ".registration.health-group";
     private static final int INTERVAL_SECONDS = 2;
-    private static final Logger log = LoggerFactory.getLogger(HealthGroupWatcher.class);
+    private static final Logger log = BackgroundLog.getLogger(HealthGroupWatcher.class);
 
     private final GossipAutoServiceRegistration registration;
     private final HealthEndpoint endpoint;

@@ -7,6 +7,7 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.routing.Router;
+import io.gossipdiscovery.spi.BackgroundLog;
 import io.gossipdiscovery.spring.discovery.MemberChangedEvent;
 import io.gossipdiscovery.spring.discovery.ServiceInstancesChangedEvent;
 import io.gossipdiscovery.spring.discovery.SiteChangedEvent;
@@ -14,7 +15,6 @@ import io.gossipdiscovery.spring.internal.node.DaemonThreads;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
 import org.springframework.context.ApplicationEventPublisher;
@@ -27,16 +27,18 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Publishes application events when members or services change: {@link MemberChangedEvent}, {@link
  * SiteChangedEvent}, {@link ServiceInstancesChangedEvent} and Spring Cloud's {@link
  * HeartbeatEvent}, which refreshes the routes of gateways.
  *
- * <p>Listeners run sequentially on a dedicated thread. A slow listener delays later events.
+ * <p>The listeners of our own events run sequentially on a dedicated thread, so a slow one delays
+ * later events. It does not delay the heartbeat, which has a watcher of its own.
  */
 public final class ChangePublisher implements SmartLifecycle, AutoCloseable {
-    private static final Logger log = LoggerFactory.getLogger(ChangePublisher.class);
+    private static final Logger log = BackgroundLog.getLogger(ChangePublisher.class);
 
     private final GossipNode node;
     private final ApplicationEventPublisher publisher;
@@ -44,12 +46,12 @@ public final class ChangePublisher implements SmartLifecycle, AutoCloseable {
     private final ServiceInstances instances = new ServiceInstances();
     private final List<Subscription> subscriptions = new ArrayList<>();
     private final ExecutorService thread = DaemonThreads.named("gossip-events");
+    private final AtomicLong heartbeats = new AtomicLong();
 
-    // members, sites, services and heartbeats are confined to the gossip-events thread.
+    // members, sites and services are confined to the gossip-events thread.
     private Map<Address, Member> members = Map.of();
     private Map<String, List<ServiceInstance>> services = Map.of();
     private Map<String, Site> sites = Map.of();
-    private long heartbeats;
 
     /**
      * Creates the bean that publishes cluster changes as Spring events.
@@ -71,6 +73,12 @@ public final class ChangePublisher implements SmartLifecycle, AutoCloseable {
                     running.watch(
                             running::members, current -> membersChanged(self, current), thread));
             subscriptions.add(running.watch(running::catalog, this::catalogChanged, thread));
+            subscriptions.add(
+                    running.watch(
+                            catalog ->
+                                    publish(
+                                            new HeartbeatEvent(
+                                                    this, heartbeats.incrementAndGet()))));
         }
     }
 
@@ -138,13 +146,12 @@ public final class ChangePublisher implements SmartLifecycle, AutoCloseable {
                 publish(new ServiceInstancesChangedEvent(name, before, after));
             }
         }
-        publish(new HeartbeatEvent(this, ++heartbeats));
     }
 
     private void publish(Object event) {
         try {
             publisher.publishEvent(event);
-        } catch (RuntimeException e) {
+        } catch (Throwable e) { // a listener may throw anything
             log.warn("An event listener failed for {}", event, e);
         }
     }

@@ -1,10 +1,10 @@
 package io.gossipdiscovery.spring.internal.migration;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.internal.common.LruMap;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.routing.FailOver;
 import io.gossipdiscovery.routing.Route;
+import io.gossipdiscovery.spi.LruMap;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
 

@@ -1,10 +1,10 @@
 package io.gossipdiscovery.bridge.internal.access;
 
 import io.gossipdiscovery.bridge.BridgeSettingException;
+import io.gossipdiscovery.spi.BackgroundLog;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -18,9 +18,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** The tokens of a file, and the services that each may register. Not thread-safe. */
+/**
+ * The tokens of a file, and the services that each may register. Any thread may call {@link #find},
+ * but only one may call {@link #reload}.
+ */
 public final class Tokens {
-    private static final Logger log = LoggerFactory.getLogger(Tokens.class);
+    private static final Logger log = BackgroundLog.getLogger(Tokens.class);
 
     /** Long enough that it cannot be guessed, and valid as the password in a URL. */
     private static final Pattern TOKEN = Pattern.compile("[A-Za-z0-9._~-]{16,256}");
@@ -30,7 +33,7 @@ public final class Tokens {
     private final Path file;
 
     /** By the hash of the token, so that the time of a look-up tells nothing about a token. */
-    private Map<ByteBuffer, ServicePatterns> byHash;
+    private volatile Map<ByteBuffer, ServicePatterns> byHash;
 
     private List<String> lines;
     private @Nullable String lastProblem;

@@ -6,6 +6,7 @@ import io.gossipdiscovery.bridge.internal.dns.DnsAnswers.Transport;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.Counters.Count;
 import io.gossipdiscovery.bridge.internal.runtime.Ports;
+import io.gossipdiscovery.spi.BackgroundLog;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -22,7 +23,6 @@ import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -34,7 +34,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Serves DNS by UDP and TCP on one port. */
 public final class DnsServer {
-    private static final Logger log = LoggerFactory.getLogger(DnsServer.class);
+    private static final Logger log = BackgroundLog.getLogger(DnsServer.class);
 
     /** Maximum size of a query by TCP. A larger one closes the connection. */
     private static final int MAX_QUERY_BYTES = 2048;

@@ -9,10 +9,10 @@ import io.gossipdiscovery.bridge.internal.registry.TwinWarnings;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Subscription;
+import io.gossipdiscovery.spi.BackgroundLog;
 import io.netty.util.concurrent.DefaultThreadFactory;
 
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -39,7 +39,7 @@ final class Copier {
     /** Maximum number of problems in one warning. */
     private static final int MAX_PROBLEMS = 20;
 
-    private static final Logger log = LoggerFactory.getLogger(Copier.class);
+    private static final Logger log = BackgroundLog.getLogger(Copier.class);
 
     private final BridgeContext context;
     private final Registry registry;

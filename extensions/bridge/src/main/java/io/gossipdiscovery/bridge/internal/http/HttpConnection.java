@@ -3,6 +3,7 @@ package io.gossipdiscovery.bridge.internal.http;
 import io.gossipdiscovery.bridge.internal.access.ServicePatterns;
 import io.gossipdiscovery.bridge.internal.runtime.Counters;
 import io.gossipdiscovery.bridge.internal.runtime.Counters.Count;
+import io.gossipdiscovery.spi.BackgroundLog;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -26,7 +27,6 @@ import io.netty.util.ReferenceCountUtil;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -45,7 +45,7 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
     /** Maximum size of the body of a request. A larger one gets 413. */
     static final int MAX_BODY_BYTES = 64 * 1024;
 
-    private static final Logger log = LoggerFactory.getLogger(HttpConnection.class);
+    private static final Logger log = BackgroundLog.getLogger(HttpConnection.class);
 
     private enum State {
         IDLE,

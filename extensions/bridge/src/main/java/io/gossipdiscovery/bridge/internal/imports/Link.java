@@ -8,13 +8,13 @@ import io.gossipdiscovery.bridge.internal.link.LinkKeys;
 import io.gossipdiscovery.bridge.sites.LinkConfig;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.model.SiteLink.State;
+import io.gossipdiscovery.spi.BackgroundLog;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -24,7 +24,7 @@ import javax.net.ssl.SSLException;
 
 /** Runs the link to one site, and announces its state. Used on the event loop. */
 public final class Link {
-    private static final Logger log = LoggerFactory.getLogger(Link.class);
+    private static final Logger log = BackgroundLog.getLogger(Link.class);
 
     /**
      * The next poll waits this long for each import that an answer has changed, up to the second

@@ -2,9 +2,9 @@ package io.gossipdiscovery.bridge.internal.link;
 
 import io.gossipdiscovery.bridge.BridgeSettingException;
 import io.gossipdiscovery.bridge.sites.LinkConfig;
+import io.gossipdiscovery.spi.BackgroundLog;
 
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,7 +17,7 @@ import java.util.List;
 
 /** The keys of one link, from a file that may change. One thread reloads, and any may read. */
 public final class LinkKeys {
-    private static final Logger log = LoggerFactory.getLogger(LinkKeys.class);
+    private static final Logger log = BackgroundLog.getLogger(LinkKeys.class);
     private static final int SECRET_BYTES = 32;
 
     /** Maximum size of a key file. The rest is not read. */

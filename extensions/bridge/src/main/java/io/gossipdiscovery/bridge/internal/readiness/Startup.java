@@ -9,9 +9,9 @@ import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.Subscription;
+import io.gossipdiscovery.spi.BackgroundLog;
 
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -40,7 +40,7 @@ public final class Startup {
      */
     public static final long REUNION_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    private static final Logger log = LoggerFactory.getLogger(Startup.class);
+    private static final Logger log = BackgroundLog.getLogger(Startup.class);
 
     private final BridgeContext context;
     private final GossipDiscovery node;

@@ -7,10 +7,10 @@ import io.gossipdiscovery.bridge.internal.runtime.Counters.Count;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.spi.BackgroundLog;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,7 +34,7 @@ public final class Registry {
     /** Maximum number of leases, with those that are not listed. A further client gets 503. */
     static final int MAX_LEASES = 4096;
 
-    private static final Logger log = LoggerFactory.getLogger(Registry.class);
+    private static final Logger log = BackgroundLog.getLogger(Registry.class);
 
     private final GossipDiscovery node;
     private final Cluster cluster;

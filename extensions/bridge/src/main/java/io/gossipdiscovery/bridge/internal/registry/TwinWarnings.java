@@ -3,9 +3,9 @@ package io.gossipdiscovery.bridge.internal.registry;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.spi.BackgroundLog;
 
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -23,7 +23,7 @@ public final class TwinWarnings {
     /** Metadata that Spring's client adds by itself. */
     private static final Set<String> AUTOMATIC = Set.of("management.port", "jmx.port", "gossip-id");
 
-    private static final Logger log = LoggerFactory.getLogger(TwinWarnings.class);
+    private static final Logger log = BackgroundLog.getLogger(TwinWarnings.class);
 
     private final Cluster cluster;
     private final Set<String> logged = new HashSet<>();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossipdiscovery.bridge.sites.LinkConfig;
+import io.gossipdiscovery.spi.BackgroundLog;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -62,6 +63,7 @@ class LinkKeysTest {
         }
 
         assertLinked(eu, keys("us", "eu"));
+        BackgroundLog.flush();
         assertThat(output.getAll())
                 .containsOnlyOnce("keeps its old keys")
                 .doesNotContain(NEW, "secret");

@@ -1,0 +1,46 @@
+package io.gossipdiscovery.internal.callbacks;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.Executor;
+
+/**
+ * Runs tasks in order and one at a time, on a thread that it borrows from a pool while it has work.
+ * The tasks must not throw. Thread-safe.
+ */
+public final class SerialExecutor implements Executor {
+    private final Executor pool;
+    private final Queue<Runnable> tasks = new ArrayDeque<>();
+    private boolean isRunning;
+
+    /** Creates an executor for a pool that does not run tasks on the calling thread. */
+    public SerialExecutor(Executor pool) {
+        this.pool = pool;
+    }
+
+    @Override
+    public synchronized void execute(Runnable task) {
+        if (!isRunning) {
+            pool.execute(this::runTasks); // first, because it fails if no thread can be started
+            isRunning = true;
+        }
+        tasks.add(task);
+    }
+
+    private void runTasks() {
+        for (Runnable task = nextTask(); task != null; task = nextTask()) {
+            try {
+                task.run();
+            } catch (OutOfMemoryError e) {
+                // Any task can run out of memory, and that must not end the later ones.
+            }
+        }
+    }
+
+    private synchronized @Nullable Runnable nextTask() {
+        isRunning = !tasks.isEmpty();
+        return tasks.poll();
+    }
+}

@@ -1,0 +1,213 @@
+package io.gossipdiscovery.internal.node;
+
+import static io.gossipdiscovery.internal.node.Nodes.awaitAllKnown;
+import static io.gossipdiscovery.internal.node.Nodes.instance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatNullPointerException;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.config.SeedSource;
+import io.gossipdiscovery.internal.seeds.Seeds;
+import io.gossipdiscovery.internal.transport.Await;
+import io.gossipdiscovery.messaging.Messaging;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import java.io.ByteArrayOutputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+
+/**
+ * Neither a blocked log nor code of the application stops work that others depend on. The tests
+ * replace {@code System.err}, to which the log is written.
+ */
+@Isolated
+class SharedThreadsTest {
+    private static final Executor NEW_THREAD = task -> new Thread(task).start();
+    private static final Duration LONG = Duration.ofSeconds(30);
+    private static final byte[] NOTHING = {};
+
+    @RegisterExtension final Nodes nodes = new Nodes();
+
+    private final PrintStream console = System.err;
+    private final CompletableFuture<Void> isBlocked = new CompletableFuture<>();
+    private final CompletableFuture<Void> testEnded = new CompletableFuture<>();
+
+    /** The places at which a watcher brings code of the application into the node. */
+    enum WatcherPart {
+        SUPPLIER,
+        EXECUTOR,
+        WATCHER_ON_A_THREAD_OF_THE_NODE,
+        WATCHER_ON_THE_CALLING_THREAD;
+
+        /** Adds a watcher in which this part runs the given code once the node has a service. */
+        void add(GossipDiscovery node, Runnable code) {
+            Runnable ifRegistered =
+                    () -> {
+                        if (!node.catalog().services().isEmpty()) {
+                            code.run();
+                        }
+                    };
+            Consumer<Object> watcher = any -> ifRegistered.run();
+            switch (this) {
+                case SUPPLIER ->
+                        node.watch(
+                                () -> {
+                                    ifRegistered.run();
+                                    return node.catalog();
+                                },
+                                any -> {},
+                                NEW_THREAD);
+                case EXECUTOR ->
+                        node.watch(
+                                node::catalog,
+                                any -> {},
+                                task -> {
+                                    ifRegistered.run();
+                                    task.run();
+                                });
+                case WATCHER_ON_A_THREAD_OF_THE_NODE -> node.watch(watcher::accept);
+                case WATCHER_ON_THE_CALLING_THREAD ->
+                        node.watch(node::catalog, watcher, Runnable::run);
+            }
+        }
+    }
+
+    @AfterEach
+    void unblock() {
+        System.setErr(console);
+        testEnded.complete(null);
+    }
+
+    @Test
+    void aBlockedLogStopsNeitherWatchersNorQuestionsNorClosing() {
+        GossipDiscovery node = nodes.at("127.0.0.1");
+        node.messaging().answer("echo", question -> question);
+        node.messaging()
+                .answer(
+                        "fail",
+                        question -> {
+                            throw new IllegalStateException("This is logged");
+                        });
+        System.setErr(
+                new PrintStream(
+                        new OutputStream() {
+                            @Override
+                            public void write(int value) {
+                                block();
+                            }
+                        }));
+        // A node with another key causes a warning on the event loop.
+        String seed = node.self().address().toString();
+        String key = "AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=";
+        nodes.start("127.0.0.2", config -> config.seeds(seed).key(key));
+        Await.until("the log is blocked", isBlocked::isDone);
+
+        assertThatANewWatcherSeesAChange(node);
+        node.messaging().ask("fail", NOTHING, LONG);
+        assertThat(node.messaging().ask("echo", NOTHING, LONG).join().answers()).hasSize(1);
+        assertThat(node.leave(Duration.ZERO)).succeedsWithin(LONG);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aWatcherThatBlocksDelaysNoOtherWatcher(WatcherPart part) {
+        GossipDiscovery node = nodes.at("127.0.0.1");
+        part.add(node, this::block);
+        node.register(instance("stock", "1"));
+        Await.until("the watcher blocks", isBlocked::isDone);
+
+        assertThatANewWatcherSeesAChange(node);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aWatcherThatThrowsIsLoggedAndSilencesNoOtherWatcher(WatcherPart part) {
+        ByteArrayOutputStream log = new ByteArrayOutputStream();
+        System.setErr(new PrintStream(log, true));
+        GossipDiscovery node = nodes.at("127.0.0.1");
+        part.add(
+                node,
+                () -> {
+                    throw new AssertionError("Thrown by " + part);
+                });
+
+        assertThatANewWatcherSeesAChange(node);
+        Await.until("it is logged", () -> log.toString().contains("Thrown by " + part));
+    }
+
+    @Test
+    void aHandlerThatBlocksDelaysNoOtherHandler() {
+        Messaging messaging = nodes.at("127.0.0.1").messaging();
+        messaging.answer(
+                "slow",
+                question -> {
+                    block();
+                    return question;
+                });
+        messaging.answer("echo", question -> question);
+        messaging.ask("slow", NOTHING, LONG);
+        Await.until("the handler blocks", isBlocked::isDone);
+
+        assertThat(messaging.ask("echo", NOTHING, LONG).join().answers()).hasSize(1);
+    }
+
+    @Test
+    void aSeedSourceThatBlocksDelaysNoOtherSource() {
+        GossipDiscovery one = nodes.at("127.0.0.1");
+        SeedSource blocking =
+                () -> {
+                    block();
+                    return List.of();
+                };
+        SeedSource working = () -> List.of(one.self().address());
+        GossipConfig config = GossipConfig.local().cluster("test").bind("127.0.0.2", 0);
+        Seeds seeds = new Seeds(List.of(blocking, working));
+
+        awaitAllKnown(one, nodes.add(RunningNode.start(config, seeds, Network.SOCKETS)));
+    }
+
+    /** The event loop compares the names of all subscribers, so a null would fail there. */
+    @Test
+    void aWrongSubscriptionIsRefusedOnTheThreadOfItsCaller() {
+        Messaging messaging = nodes.at("127.0.0.1").messaging();
+
+        assertThatIllegalArgumentException().isThrownBy(() -> messaging.subscribe(null, it -> {}));
+        assertThatIllegalArgumentException().isThrownBy(() -> messaging.answer(" ", it -> it));
+        assertThatNullPointerException().isThrownBy(() -> messaging.subscribe("prices", null));
+        assertThatNullPointerException().isThrownBy(() -> messaging.answer("prices", null));
+        assertThatNullPointerException().isThrownBy(() -> messaging.onEventsLost(null));
+    }
+
+    private static void assertThatANewWatcherSeesAChange(GossipDiscovery node) {
+        AtomicBoolean isCalled = new AtomicBoolean();
+        AtomicBoolean hasSeenCart = new AtomicBoolean();
+        node.watch(
+                catalog -> {
+                    isCalled.set(true);
+                    hasSeenCart.set(catalog.services().contains("cart"));
+                });
+        Await.until("the new watcher is called", isCalled::get);
+        node.register(instance("cart", "1"));
+        Await.until("the new watcher sees the change", hasSeenCart::get);
+    }
+
+    private void block() {
+        isBlocked.complete(null);
+        testEnded.join();
+    }
+}
