@@ -40,7 +40,7 @@ class ArchitectureTest {
             List.of(
                     List.of("autoconfigure"),
                     List.of("actuator"),
-                    List.of("cache", "loadbalancer", "monitoring", "registration"),
+                    List.of("loadbalancer", "monitoring", "registration"),
                     List.of("choice"),
                     List.of("migration", "configserver", "tls"),
                     List.of("discovery", "events"),

@@ -113,12 +113,12 @@ final class Warnings implements SwimListener {
         }
         if (!members.isEmpty()) {
             log.warn(
-                    "This node leaves before {} members have confirmed its last events or cache evictions, among them {}. It tells them that they have missed events. To wait longer, raise shutdown.grace.",
+                    "This node leaves before {} members have confirmed its last events, among them {}. It tells them that they have missed events. To wait longer, raise shutdown.grace.",
                     members.size(),
                     members.get(0).address());
         } else {
             log.warn(
-                    "This node stops before other nodes have confirmed its last events or cache evictions. If other nodes are running, they may never get them. It knows {} other nodes.",
+                    "This node stops before other nodes have confirmed its last events. If other nodes are running, they may never get them. It knows {} other nodes.",
                     view.peers());
         }
     }

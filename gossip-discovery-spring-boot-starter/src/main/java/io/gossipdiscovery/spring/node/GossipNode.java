@@ -76,11 +76,6 @@ public final class GossipNode implements SmartLifecycle, AutoCloseable {
         return config;
     }
 
-    /** Returns the maximum time for the last events and the leave message at shutdown. */
-    public Duration grace() {
-        return grace;
-    }
-
     /**
      * Returns the running node.
      *

@@ -11,9 +11,6 @@ import java.util.function.Function;
 
 /** Subscribes to messages from other nodes when the context starts, and unsubscribes on stop. */
 public final class NodeSubscriptions implements SmartLifecycle {
-    /** Lifecycle phase for beans that start right after the node and stop right before it. */
-    public static final int WITH_NODE = GossipNode.PHASE + 1;
-
     /** Lifecycle phase for beans that start right before the web server and stop right after it. */
     public static final int WITH_WEB_SERVER = DEFAULT_PHASE - 4096;
 

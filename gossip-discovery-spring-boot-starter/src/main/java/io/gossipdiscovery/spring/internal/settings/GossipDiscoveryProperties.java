@@ -45,7 +45,6 @@ import java.util.Map;
  *     an instance that both know has the address and metadata from gossip.
  * @param eventTypes Classes of events that this application exchanges with others through
  *     'GossipEvents'.
- * @param sharedEvictions Names of the caches whose evictions are broadcast to all instances.
  * @param shutdown Time limits at shutdown.
  * @param loadBalancer How the load balancer chooses an instance, and handles connection failures.
  * @param sites What this application says about other sites.
@@ -74,7 +73,6 @@ public record GossipDiscoveryProperties(
         @DefaultValue Security security,
         @DefaultValue("0") int order,
         @DefaultValue List<Class<?>> eventTypes,
-        @DefaultValue List<String> sharedEvictions,
         @DefaultValue Shutdown shutdown,
         @DefaultValue LoadBalancer loadBalancer,
         @NestedConfigurationProperty @DefaultValue SitesProperties sites,
@@ -91,7 +89,6 @@ public record GossipDiscoveryProperties(
         metadata = Map.copyOf(metadata);
         services = List.copyOf(services);
         eventTypes = List.copyOf(eventTypes);
-        sharedEvictions = List.copyOf(sharedEvictions);
     }
 
     /** Creates the default settings. Spring Cloud needs this constructor to refresh settings. */
@@ -114,7 +111,6 @@ public record GossipDiscoveryProperties(
                 defaults(Health.class),
                 defaults(Security.class),
                 0,
-                List.of(),
                 List.of(),
                 defaults(Shutdown.class),
                 defaults(LoadBalancer.class),
@@ -212,8 +208,8 @@ public record GossipDiscoveryProperties(
      *
      * @param drain Maximum time to keep the web server open at shutdown while callers switch to
      *     other instances.
-     * @param grace Maximum time to wait until other nodes have confirmed the last events and cache
-     *     evictions, and to tell them that this node is leaving.
+     * @param grace Maximum time to wait until other nodes have confirmed the last events, and to
+     *     tell them that this node is leaving.
      */
     public record Shutdown(
             @DefaultValue("2s") Duration drain, @DefaultValue("3s") Duration grace) {}

@@ -1,0 +1,3 @@
+package io.gossipdiscovery.integration;
+
+record PriceChanged(String product) {} // goes to all applications

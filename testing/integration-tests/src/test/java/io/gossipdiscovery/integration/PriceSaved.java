@@ -1,0 +1,3 @@
+package io.gossipdiscovery.integration;
+
+record PriceSaved(String product) {} // stays in this application
