@@ -183,6 +183,21 @@
             </dependency>
             <dependency>
                 <groupId>io.gossipdiscovery</groupId>
+                <artifactId>gossip-discovery-migration</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.gossipdiscovery</groupId>
+                <artifactId>gossip-discovery-verified-names</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.gossipdiscovery</groupId>
+                <artifactId>gossip-discovery-spring-boot-admin</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.gossipdiscovery</groupId>
                 <artifactId>network-tests</artifactId>
                 <version>${project.version}</version>
             </dependency>
@@ -581,6 +596,9 @@
                 <module>extensions/spring-boot3-starter</module>
                 <module>extensions/spring-boot3-cloud-bus</module>
                 <module>extensions/grpc</module>
+                <module>extensions/migration</module>
+                <module>extensions/verified-names</module>
+                <module>extensions/spring-boot-admin</module>
                 <module>extensions/test</module>
                 <module>extensions/bridge</module>
                 <module>extensions/cli</module>

@@ -55,6 +55,21 @@
             </dependency>
             <dependency>
                 <groupId>io.gossipdiscovery</groupId>
+                <artifactId>gossip-discovery-migration</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.gossipdiscovery</groupId>
+                <artifactId>gossip-discovery-verified-names</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.gossipdiscovery</groupId>
+                <artifactId>gossip-discovery-spring-boot-admin</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.gossipdiscovery</groupId>
                 <artifactId>gossip-discovery-bridge</artifactId>
                 <version>${project.version}</version>
             </dependency>

@@ -13,18 +13,18 @@
     <artifactId>boot3-tests</artifactId>
 
     <name>boot3-tests</name>
-    <description>Runs integration tests, and the tests of gossip-discovery-test, on Spring Boot 3.</description>
+    <description>Runs integration tests, and the tests of gossip-discovery-test and gossip-discovery-migration, on Spring Boot 3.</description>
 
     <properties>
         <automatic.module.name>io.gossipdiscovery.boot3</automatic.module.name>
         <spring-boot.version>${boot3.spring-boot.version}</spring-boot.version>
         <spring-cloud.version>${boot3.spring-cloud.version}</spring-cloud.version>
         <boot3.original>${project.basedir}/../integration-tests</boot3.original>
-        <!-- Both gateways, each HTTP client, the bus and Devtools. -->
+        <!-- Both gateways, each HTTP client, the bus, Devtools, and the modules that serve both versions of Spring Boot. -->
         <boot3.included>**/GatewayTest.java,**/GatewayRestartTest.java,**/SecondAttemptTest.java,**/BusTest.java,**/DevtoolsTest.java,
             **/Applications.java,**/Backend.java,**/BootLine.java,**/CallerApplications.java,**/Callers.java,**/Certificate.java,**/Http.java,
             **/RestartingApplication.java,**/ShopApplication.java,**/Authority.java,**/VerifiedNames*.java,**/SickInstanceTest.java,**/OwnRulesTest.java,
-            test/resources/**</boot3.included>
+            **/AdminServerTest.java,**/SitesBesideRegistryTest.java,test/resources/**</boot3.included>
     </properties>
 
     <dependencies>
@@ -36,6 +36,21 @@
         <dependency>
             <groupId>io.gossipdiscovery</groupId>
             <artifactId>gossip-discovery-spring-boot3-cloud-bus</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.gossipdiscovery</groupId>
+            <artifactId>gossip-discovery-migration</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.gossipdiscovery</groupId>
+            <artifactId>gossip-discovery-verified-names</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.gossipdiscovery</groupId>
+            <artifactId>gossip-discovery-spring-boot-admin</artifactId>
             <scope>test</scope>
         </dependency>
         <dependency>
@@ -109,6 +124,27 @@
             <artifactId>spring-retry</artifactId>
             <scope>test</scope>
         </dependency>
+        <dependency>
+            <groupId>org.springframework.cloud</groupId>
+            <artifactId>spring-cloud-starter-netflix-eureka-client</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework.cloud</groupId>
+            <artifactId>spring-cloud-starter-netflix-eureka-server</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>de.codecentric</groupId>
+            <artifactId>spring-boot-admin-starter-server</artifactId>
+            <version>3.5.8</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>com.tngtech.archunit</groupId>
+            <artifactId>archunit</artifactId>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <build>
@@ -119,7 +155,7 @@
                 <executions>
                     <!-- Only the tests. They run with the published classes, which are compiled with Spring Boot 4. -->
                     <execution>
-                        <id>copy-tests-of-the-test-module</id>
+                        <id>copy-tests-of-extensions</id>
                         <phase>process-sources</phase>
                         <goals>
                             <goal>run</goal>
@@ -128,6 +164,7 @@
                             <target>
                                 <copy todir="${project.build.directory}/copied/test/java">
                                     <fileset dir="${project.basedir}/../../extensions/test/src/test/java" includes="**/spring/**"/>
+                                    <fileset dir="${project.basedir}/../../extensions/migration/src/test/java"/>
                                 </copy>
                             </target>
                         </configuration>
@@ -153,6 +190,7 @@
                     </systemPropertyVariables>
                     <!-- Only the tests that need these libraries turn them on. -->
                     <environmentVariables>
+                        <EUREKA_CLIENT_ENABLED>false</EUREKA_CLIENT_ENABLED>
                         <SPRING_CLOUD_GATEWAY_SERVER_WEBFLUX_ENABLED>false</SPRING_CLOUD_GATEWAY_SERVER_WEBFLUX_ENABLED>
                         <SPRING_CLOUD_GATEWAY_SERVER_WEBMVC_ENABLED>false</SPRING_CLOUD_GATEWAY_SERVER_WEBMVC_ENABLED>
                         <SPRING_CLOUD_LOADBALANCER_RETRY_ENABLED>false</SPRING_CLOUD_LOADBALANCER_RETRY_ENABLED>

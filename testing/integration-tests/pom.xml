@@ -34,6 +34,21 @@
         </dependency>
         <dependency>
             <groupId>io.gossipdiscovery</groupId>
+            <artifactId>gossip-discovery-migration</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.gossipdiscovery</groupId>
+            <artifactId>gossip-discovery-verified-names</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.gossipdiscovery</groupId>
+            <artifactId>gossip-discovery-spring-boot-admin</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.gossipdiscovery</groupId>
             <artifactId>gossip-discovery-test</artifactId>
             <scope>test</scope>
         </dependency>

@@ -42,11 +42,12 @@ class ArchitectureTest {
                     List.of("actuator"),
                     List.of("loadbalancer", "monitoring", "registration"),
                     List.of("choice"),
-                    List.of("migration", "configserver", "tls"),
+                    List.of("configserver"),
                     List.of("discovery", "events"),
                     List.of("node"),
                     List.of("network"),
-                    List.of("settings"));
+                    List.of("settings"),
+                    List.of("spi"));
 
     private static final JavaClasses CLASSES =
             new ClassFileImporter()
@@ -93,8 +94,6 @@ class ArchitectureTest {
         noClasses()
                 .that()
                 .resideOutsideOfPackage(ROOT + "autoconfigure")
-                .and()
-                .haveNameNotMatching(".*\\.tls\\.GossipTlsAutoConfiguration.*")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(
@@ -134,8 +133,6 @@ class ArchitectureTest {
     @Test
     void theStarterDoesNotUseTheTransport() {
         noClasses()
-                .that()
-                .doNotHaveSimpleName("ReactorTls") // configures the application's HTTP client
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(

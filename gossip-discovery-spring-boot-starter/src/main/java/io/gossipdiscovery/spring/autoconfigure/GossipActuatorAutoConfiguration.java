@@ -4,18 +4,17 @@ import io.gossipdiscovery.spring.internal.actuator.GossipEndpoint;
 import io.gossipdiscovery.spring.internal.actuator.GossipHealthIndicator;
 import io.gossipdiscovery.spring.internal.actuator.GossipInfoContributor;
 import io.gossipdiscovery.spring.internal.actuator.HealthGroupWatcher;
+import io.gossipdiscovery.spring.internal.actuator.ResumeEndpointExtension;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
-import io.gossipdiscovery.spring.internal.monitoring.AdminListenerPostProcessor;
 import io.gossipdiscovery.spring.internal.monitoring.AvoidedInstances;
 import io.gossipdiscovery.spring.internal.monitoring.CalledServices;
 import io.gossipdiscovery.spring.internal.registration.GossipAutoServiceRegistration;
+import io.gossipdiscovery.spring.internal.registration.GossipPauseHandler;
 import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
-import io.gossipdiscovery.spring.internal.registration.Pause;
-import io.gossipdiscovery.spring.internal.registration.StatusInBothRegistries;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.node.GossipNode;
+import io.gossipdiscovery.spring.spi.StatusOverride;
 
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
@@ -32,13 +31,14 @@ import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
+import org.springframework.cloud.context.restart.RestartEndpoint.ResumeEndpoint;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/**
- * Configures the node's actuator endpoint, info contributor, health checks and Spring Boot Admin.
- */
-@AutoConfiguration(after = GossipDiscoveryAutoConfiguration.class)
+/** Configures the node's actuator endpoint, info contributor and health checks. */
+@AutoConfiguration(
+        after = GossipDiscoveryAutoConfiguration.class,
+        afterName = "org.springframework.cloud.autoconfigure.RefreshEndpointAutoConfiguration")
 @ConditionalOnClass({Endpoint.class, InfoContributor.class, ConditionalOnAvailableEndpoint.class})
 @ConditionalOnBean(GossipNode.class)
 @ConditionalOnGossipDiscoveryEnabled
@@ -61,13 +61,6 @@ public final class GossipActuatorAutoConfiguration {
     @ConditionalOnAvailableEndpoint(endpoint = GossipEndpoint.class)
     CalledServices gossipCalledServices() {
         return new CalledServices();
-    }
-
-    @Bean
-    @ConditionalOnMissingBean
-    @ConditionalOnClass(name = AdminListenerPostProcessor.LISTENER)
-    static AdminListenerPostProcessor gossipAdminListenerPostProcessor() {
-        return new AdminListenerPostProcessor();
     }
 
     @Bean
@@ -107,14 +100,24 @@ public final class GossipActuatorAutoConfiguration {
     static class StatusConfiguration {
         @Bean
         @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
-        static Pause gossipPause(BeanFactory beans) {
-            return new Pause(beans);
+        GossipPauseHandler gossipPauseHandler(StatusOverride status) {
+            return new GossipPauseHandler(status);
         }
 
         @Bean
+        @ConditionalOnBean(value = ResumeEndpoint.class, search = SearchStrategy.CURRENT)
         @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
-        static StatusInBothRegistries gossipStatusInBothRegistries(BeanFactory beans) {
-            return new StatusInBothRegistries(beans);
+        ResumeEndpointExtension.Web gossipResumeWebExtension(
+                ResumeEndpoint endpoint, StatusOverride status) {
+            return new ResumeEndpointExtension.Web(endpoint, status);
+        }
+
+        @Bean
+        @ConditionalOnBean(value = ResumeEndpoint.class, search = SearchStrategy.CURRENT)
+        @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
+        ResumeEndpointExtension.Jmx gossipResumeJmxExtension(
+                ResumeEndpoint endpoint, StatusOverride status) {
+            return new ResumeEndpointExtension.Jmx(endpoint, status);
         }
     }
 }

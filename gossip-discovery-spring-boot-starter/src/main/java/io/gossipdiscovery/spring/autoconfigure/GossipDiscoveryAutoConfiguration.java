@@ -12,11 +12,8 @@ import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
 import io.gossipdiscovery.spring.discovery.InstanceFilter;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.discovery.ChangePublisher;
-import io.gossipdiscovery.spring.internal.migration.CompositePostProcessor;
-import io.gossipdiscovery.spring.internal.migration.GossipId;
-import io.gossipdiscovery.spring.internal.migration.LeftoverSettings;
-import io.gossipdiscovery.spring.internal.migration.Migration;
 import io.gossipdiscovery.spring.internal.monitoring.AvoidedInstances;
+import io.gossipdiscovery.spring.internal.monitoring.NodeMonitoredInstances;
 import io.gossipdiscovery.spring.internal.network.LoopbackWarning;
 import io.gossipdiscovery.spring.internal.node.NodeSettings;
 import io.gossipdiscovery.spring.internal.node.StartupJoin;
@@ -32,6 +29,7 @@ import io.gossipdiscovery.spring.internal.settings.TestIsolation;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
 import io.gossipdiscovery.spring.registration.RegistrationCustomizer;
+import io.gossipdiscovery.spring.spi.MonitoredInstances;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -59,7 +57,6 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Configures the node, service registration and the discovery client. A child application context
@@ -152,15 +149,8 @@ public final class GossipDiscoveryAutoConfiguration {
     OwnInstance gossipOwnInstance(
             ApplicationContext context,
             GossipNode node,
-            GossipId id,
             ObjectProvider<RegistrationCustomizer> customizers) {
-        return new OwnInstance(
-                context,
-                node,
-                () ->
-                        Stream.<RegistrationCustomizer>concat(
-                                        customizers.orderedStream(), Stream.of(id::addTo))
-                                .toList());
+        return new OwnInstance(context, node, () -> customizers.orderedStream().toList());
     }
 
     @Bean
@@ -204,31 +194,6 @@ public final class GossipDiscoveryAutoConfiguration {
     }
 
     @Bean
-    @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
-    static GossipId gossipId(ConfigurableEnvironment environment) {
-        return new GossipId(environment);
-    }
-
-    @Bean
-    @ConditionalOnMissingBean
-    Migration gossipMigration(GossipNode node, ApplicationRouting routing) {
-        return new Migration(node, routing);
-    }
-
-    @Bean
-    @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
-    static CompositePostProcessor gossipCompositePostProcessor(
-            ObjectProvider<Migration> migration) {
-        return new CompositePostProcessor(migration);
-    }
-
-    @Bean
-    @ConditionalOnMissingBean
-    LeftoverSettings gossipLeftoverSettings(Environment environment) {
-        return new LeftoverSettings(environment);
-    }
-
-    @Bean
     @ConditionalOnMissingBean(name = "gossipFeature")
     HasFeatures gossipFeature() {
         return HasFeatures.namedFeature("Gossip Discovery", GossipDiscoveryClient.class);
@@ -266,6 +231,12 @@ public final class GossipDiscoveryAutoConfiguration {
                 new Balancer(
                         properties.loadBalancer().warmUpTime(node.config().bind().isLoopback()),
                         Math::random));
+    }
+
+    @Bean
+    @ConditionalOnMissingBean
+    MonitoredInstances gossipMonitoredInstances(GossipNode node) {
+        return new NodeMonitoredInstances(node);
     }
 
     @Bean

@@ -2,15 +2,16 @@ package io.gossipdiscovery.spring.autoconfigure;
 
 import io.gossipdiscovery.spring.internal.choice.RunningCalls;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
+import io.gossipdiscovery.spring.internal.discovery.CallTargets;
 import io.gossipdiscovery.spring.internal.loadbalancer.CallOutcomes;
 import io.gossipdiscovery.spring.internal.loadbalancer.CallableInstances;
 import io.gossipdiscovery.spring.internal.loadbalancer.ConnectionCheck;
 import io.gossipdiscovery.spring.internal.loadbalancer.LoadBalancerDefaults;
 import io.gossipdiscovery.spring.internal.loadbalancer.Resender;
 import io.gossipdiscovery.spring.internal.loadbalancer.ResendingLoadBalancerClient;
-import io.gossipdiscovery.spring.internal.migration.Migration;
-import io.gossipdiscovery.spring.internal.tls.ServiceCertificates;
 import io.gossipdiscovery.spring.node.GossipNode;
+import io.gossipdiscovery.spring.spi.CallSecurity;
+import io.gossipdiscovery.spring.spi.RegistryMerger;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -42,18 +43,25 @@ public final class GossipLoadBalancerAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
+    CallTargets gossipCallTargets(
+            ObjectProvider<CallSecurity> security, ObjectProvider<RegistryMerger> merger) {
+        return new CallTargets(security.getIfAvailable(), merger.getIfAvailable());
+    }
+
+    @Bean
+    @ConditionalOnMissingBean
     CallableInstances callableInstances(
             GossipNode node,
             ApplicationRouting routing,
             CallOutcomes outcomes,
             Environment environment,
-            ObjectProvider<ServiceCertificates> certificates) {
+            CallTargets targets) {
         return new CallableInstances(
                 node,
                 routing,
                 outcomes,
                 LoadBalancerDefaults.replacedCacheTime(environment),
-                certificates.getIfAvailable() != null);
+                targets);
     }
 
     /** Lets HTTP clients send a safe request to another instance if they cannot connect. */
@@ -80,16 +88,15 @@ public final class GossipLoadBalancerAutoConfiguration {
             ApplicationRouting routing,
             RunningCalls calls,
             ObjectProvider<Resender> resender,
-            Migration migration,
-            ObjectProvider<SslBundles> bundles,
-            ObjectProvider<ServiceCertificates> certificates) {
+            CallTargets targets,
+            ObjectProvider<SslBundles> bundles) {
         return new CallOutcomes(
                 node,
                 routing.history(),
                 calls,
                 resender.getIfAvailable(Resender::new),
-                migration,
-                new ConnectionCheck(bundles.getIfUnique(), certificates.getIfAvailable()));
+                targets,
+                new ConnectionCheck(bundles.getIfUnique(), targets.security()));
     }
 
     @Bean

@@ -2,6 +2,7 @@ package io.gossipdiscovery.spring.autoconfigure;
 
 import io.gossipdiscovery.spring.internal.actuator.GossipMeters;
 import io.gossipdiscovery.spring.internal.choice.AdaptiveChoicePostProcessor;
+import io.gossipdiscovery.spring.internal.discovery.CallTargets;
 import io.gossipdiscovery.spring.internal.loadbalancer.CallableInstances;
 import io.gossipdiscovery.spring.internal.loadbalancer.GatewayAttempts;
 import io.gossipdiscovery.spring.internal.loadbalancer.Resender;
@@ -70,9 +71,11 @@ public final class GossipLoadBalancerClientConfiguration {
 
     @Bean
     @ConditionalOnBean(CalledServices.class)
-    CallRecorder callRecorder(Environment environment, CalledServices called) {
+    CallRecorder callRecorder(Environment environment, CalledServices called, CallTargets targets) {
         return new CallRecorder(
-                Objects.requireNonNull(LoadBalancerClientFactory.getName(environment)), called);
+                Objects.requireNonNull(LoadBalancerClientFactory.getName(environment)),
+                called,
+                targets);
     }
 
     /**

@@ -24,6 +24,8 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.http.MediaType;
+import org.springframework.web.client.RestClient;
 
 import java.time.Duration;
 import java.util.Map;
@@ -119,7 +121,16 @@ class ChangingRegistrationTest {
         assertThat(shop.getBean(RestartEndpoint.PauseEndpoint.class).pause()).isTrue();
         assertThat(announced(shop).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
 
-        assertThat(shop.getBean(RestartEndpoint.ResumeEndpoint.class).resume()).isTrue();
+        assertThat(
+                        RestClient.create()
+                                .post()
+                                .uri(
+                                        "http://localhost:{port}/actuator/resume",
+                                        Applications.port(shop))
+                                .contentType(MediaType.APPLICATION_JSON)
+                                .retrieve()
+                                .body(String.class))
+                .isEqualTo("true");
         assertThat(announced(shop).status()).isEqualTo(InstanceStatus.UP);
     }
 

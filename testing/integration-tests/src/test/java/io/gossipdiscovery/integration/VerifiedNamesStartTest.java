@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import feign.Client;
 import feign.hc5.ApacheHttp5Client;
 
-import io.gossipdiscovery.spring.internal.tls.GossipTlsAutoConfiguration;
+import io.gossipdiscovery.spring.verifiednames.GossipVerifiedNamesAutoConfiguration;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,7 +44,8 @@ import java.util.List;
 class VerifiedNamesStartTest {
     private final ApplicationContextRunner unset =
             new ApplicationContextRunner()
-                    .withConfiguration(AutoConfigurations.of(GossipTlsAutoConfiguration.class))
+                    .withConfiguration(
+                            AutoConfigurations.of(GossipVerifiedNamesAutoConfiguration.class))
                     .withBean(
                             SslBundles.class,
                             () ->
@@ -63,7 +64,10 @@ class VerifiedNamesStartTest {
                 .run(
                         context ->
                                 assertThat(context.getBeanDefinitionNames())
-                                        .noneMatch(name -> name.matches("gossip.*|.*\\.tls\\..*")));
+                                        .noneMatch(
+                                                name ->
+                                                        name.matches(
+                                                                "gossip.*|.*\\.verifiednames\\..*")));
     }
 
     @Test

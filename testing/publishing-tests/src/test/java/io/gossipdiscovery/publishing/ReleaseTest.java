@@ -53,6 +53,9 @@ class ReleaseTest {
                     BOOT3_BUS,
                     GRPC,
                     "gossip-discovery-bridge",
+                    "gossip-discovery-migration",
+                    "gossip-discovery-verified-names",
+                    "gossip-discovery-spring-boot-admin",
                     "gossip-discovery-test");
     private static final List<String> ALL =
             Stream.concat(Stream.of(BOM), WITH_JARS.stream()).toList();

@@ -24,14 +24,13 @@ import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.MemberDescr
 import io.gossipdiscovery.spring.internal.actuator.ExplanationDescriptor.CallDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ServiceDescriptor.EndDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ServiceDescriptor.ServiceState;
+import io.gossipdiscovery.spring.internal.actuator.SitesDescriptor.FailOverDescriptor;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.monitoring.AvoidedInstances;
 import io.gossipdiscovery.spring.internal.monitoring.CalledServices;
 import io.gossipdiscovery.spring.internal.monitoring.CalledServices.Found;
 import io.gossipdiscovery.spring.internal.monitoring.CalledServices.Tries;
 import io.gossipdiscovery.spring.internal.monitoring.InstanceFigures;
-import io.gossipdiscovery.spring.internal.monitoring.SitesDescriptor;
-import io.gossipdiscovery.spring.internal.monitoring.SitesDescriptor.FailOverDescriptor;
 import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
 
 import org.jspecify.annotations.Nullable;

@@ -16,7 +16,6 @@ import io.gossipdiscovery.routing.CallStatistics;
 import io.gossipdiscovery.routing.Route.Reason;
 import io.gossipdiscovery.spring.internal.actuator.ServiceDescriptor.EndDescriptor;
 import io.gossipdiscovery.spring.internal.monitoring.InstanceFigures;
-import io.gossipdiscovery.spring.internal.monitoring.SitesDescriptor;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;

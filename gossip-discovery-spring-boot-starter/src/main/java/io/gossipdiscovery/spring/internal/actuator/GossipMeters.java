@@ -10,7 +10,6 @@ import io.gossipdiscovery.routing.CallStatistics.State;
 import io.gossipdiscovery.spring.internal.actuator.SelfDescriptor.Encryption;
 import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
 import io.gossipdiscovery.spring.internal.monitoring.AvoidedInstances;
-import io.gossipdiscovery.spring.internal.monitoring.SiteMeters;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;

@@ -6,7 +6,7 @@ import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spi.BackgroundLog;
 import io.gossipdiscovery.spring.internal.node.DaemonThreads;
 import io.gossipdiscovery.spring.internal.registration.GossipAutoServiceRegistration;
-import io.gossipdiscovery.spring.internal.settings.InvalidGossipPropertyException;
+import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

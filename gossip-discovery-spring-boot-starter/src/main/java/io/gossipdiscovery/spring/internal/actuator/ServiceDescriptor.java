@@ -4,7 +4,7 @@ import io.gossipdiscovery.diagnostics.EndedInstance;
 import io.gossipdiscovery.model.FailureEvidence;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.FiguresDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.InstanceDescriptor;
-import io.gossipdiscovery.spring.internal.monitoring.SitesDescriptor.FailOverDescriptor;
+import io.gossipdiscovery.spring.internal.actuator.SitesDescriptor.FailOverDescriptor;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;

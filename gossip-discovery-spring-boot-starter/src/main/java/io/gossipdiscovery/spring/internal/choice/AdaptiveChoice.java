@@ -3,8 +3,8 @@ package io.gossipdiscovery.spring.internal.choice;
 import io.gossipdiscovery.routing.Balancer;
 import io.gossipdiscovery.routing.CallHistory.Target;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
+import io.gossipdiscovery.spring.internal.discovery.CallTargets;
 import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
-import io.gossipdiscovery.spring.internal.migration.Migration;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.jspecify.annotations.Nullable;
@@ -38,7 +38,7 @@ final class AdaptiveChoice extends DelegatingServiceInstanceListSupplier {
     private final GossipNode node;
     private final Balancer balancer;
     private final FailedRequests failed;
-    private final Migration migration;
+    private final CallTargets targets;
     private final boolean isAdaptive;
 
     /** Supplies the instances of all zones. Null unless the last filter is the zone preference. */
@@ -49,14 +49,14 @@ final class AdaptiveChoice extends DelegatingServiceInstanceListSupplier {
             GossipNode node,
             Balancer balancer,
             FailedRequests failed,
-            Migration migration,
+            CallTargets targets,
             boolean isAdaptive) {
         super(supplier);
         this.isAdaptive = isAdaptive;
         this.node = node;
         this.balancer = balancer;
         this.failed = failed;
-        this.migration = migration;
+        this.targets = targets;
         this.allZones = withoutZonePreference(supplier);
     }
 
@@ -105,7 +105,7 @@ final class AdaptiveChoice extends DelegatingServiceInstanceListSupplier {
     }
 
     private boolean isSick(ServiceInstance instance) {
-        return balancer.isSick(migration.targetOf(instance), System.nanoTime());
+        return balancer.isSick(targets.targetOf(instance), System.nanoTime());
     }
 
     /**
@@ -147,7 +147,7 @@ final class AdaptiveChoice extends DelegatingServiceInstanceListSupplier {
         }
         long now = System.nanoTime();
         // The calls to orders--eu count as calls to orders.
-        balancer.update(node.catalog(), migration.targetOf(own.get(0)).service(), now);
+        balancer.update(node.catalog(), targets.targetOf(own.get(0)).service(), now);
         List<Target> tried = failed.take(request, now);
         List<ServiceInstance> near = own;
         if (all != own) {
@@ -156,7 +156,7 @@ final class AdaptiveChoice extends DelegatingServiceInstanceListSupplier {
                 site =
                         balancer.drawSite(
                                 without(tried, withoutPrevious(all, request)),
-                                migration::targetOf,
+                                targets::targetOf,
                                 now);
                 near = own.stream().filter(new HashSet<>(site)::contains).toList();
                 near = near.isEmpty() ? site : near;
@@ -166,7 +166,7 @@ final class AdaptiveChoice extends DelegatingServiceInstanceListSupplier {
                 return near;
             }
         }
-        return List.of(balancer.choose(without(tried, near), migration::targetOf, now));
+        return List.of(balancer.choose(without(tried, near), targets::targetOf, now));
     }
 
     /** Does what Spring's retry has done to the list of the own zone. */
@@ -189,7 +189,7 @@ final class AdaptiveChoice extends DelegatingServiceInstanceListSupplier {
         for (int i = tried.size() - 1; i >= 0; i--) {
             Target target = tried.get(i);
             List<ServiceInstance> others =
-                    left.stream().filter(it -> !migration.targetOf(it).equals(target)).toList();
+                    left.stream().filter(it -> !targets.targetOf(it).equals(target)).toList();
             if (!others.stream().allMatch(this::isSick)) {
                 left = others;
             }
@@ -205,9 +205,7 @@ final class AdaptiveChoice extends DelegatingServiceInstanceListSupplier {
         Set<Object> seen = new HashSet<>();
         for (ServiceInstance instance : instances) {
             if (!seen.add(
-                    ServiceInstances.isRemote(instance)
-                            ? instance
-                            : migration.targetOf(instance))) {
+                    ServiceInstances.isRemote(instance) ? instance : targets.targetOf(instance))) {
                 return true;
             }
         }

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.internal.choice;
 
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
-import io.gossipdiscovery.spring.internal.migration.Migration;
+import io.gossipdiscovery.spring.internal.discovery.CallTargets;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.Choice;
 import io.gossipdiscovery.spring.node.GossipNode;
@@ -66,7 +66,7 @@ public final class AdaptiveChoicePostProcessor implements BeanPostProcessor {
                 beans.getBean(GossipNode.class),
                 beans.getBean(ApplicationRouting.class).balancer(),
                 beans.getBean(RunningCalls.class).failed(),
-                beans.getBean(Migration.class),
+                beans.getBean(CallTargets.class),
                 beans.getBean(GossipDiscoveryProperties.class).loadBalancer().choice()
                         == Choice.ADAPTIVE);
     }

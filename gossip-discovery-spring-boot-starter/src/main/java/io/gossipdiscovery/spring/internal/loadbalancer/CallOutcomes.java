@@ -13,10 +13,9 @@ import io.gossipdiscovery.routing.CallHistory.Target;
 import io.gossipdiscovery.routing.ConnectionFailure;
 import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.spring.internal.choice.RunningCalls;
+import io.gossipdiscovery.spring.internal.discovery.CallTargets;
 import io.gossipdiscovery.spring.internal.discovery.EventMember;
 import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
-import io.gossipdiscovery.spring.internal.migration.Migration;
-import io.gossipdiscovery.spring.internal.tls.MaskedInstance;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.jspecify.annotations.Nullable;
@@ -59,7 +58,7 @@ public final class CallOutcomes implements LoadBalancerLifecycle<Object, Object,
     private final RunningCalls calls;
     private final Resender resender;
     private final ConnectionCheck check;
-    private final Migration migration;
+    private final CallTargets targets;
 
     /** The instances for which a check is running. */
     private final Set<Target> checked = ConcurrentHashMap.newKeySet();
@@ -72,9 +71,9 @@ public final class CallOutcomes implements LoadBalancerLifecycle<Object, Object,
             CallHistory history,
             RunningCalls calls,
             Resender resender,
-            Migration migration,
+            CallTargets targets,
             ConnectionCheck check) {
-        this.migration = migration;
+        this.targets = targets;
         this.check = check;
         this.node = node;
         this.history = history;
@@ -201,7 +200,7 @@ public final class CallOutcomes implements LoadBalancerLifecycle<Object, Object,
     }
 
     Target targetOf(ServiceInstance chosen) {
-        return migration.targetOf(MaskedInstance.unmask(chosen));
+        return targets.targetOf(chosen);
     }
 
     private boolean isEjected(CatalogEntry entry) {
@@ -269,7 +268,7 @@ public final class CallOutcomes implements LoadBalancerLifecycle<Object, Object,
             node.running().ifPresent(running -> addEvent(running, entry, failure));
         }
         String instance = entry.instance().service() + "/" + entry.instance().id();
-        URI uri = MaskedInstance.unmask(called).getUri();
+        URI uri = targets.unwrap(called).getUri();
         log.atInfo()
                 .addKeyValue("instance", instance)
                 .addKeyValue("uri", uri)

@@ -4,11 +4,12 @@ import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.routing.Router;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
+import io.gossipdiscovery.spring.internal.discovery.CallTargets;
 import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
-import io.gossipdiscovery.spring.internal.migration.MergingDiscoveryClient;
-import io.gossipdiscovery.spring.internal.migration.MergingReactiveDiscoveryClient;
 import io.gossipdiscovery.spring.node.GossipNode;
+import io.gossipdiscovery.spring.spi.RegistryMerger;
 
+import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
@@ -32,6 +33,7 @@ public final class CallableInstances {
     private final CallOutcomes outcomes;
     private final Duration cacheTime;
     private final boolean needsTls;
+    private final @Nullable RegistryMerger merger;
     private final Router router;
     private final ServiceInstances instances = new ServiceInstances();
 
@@ -39,15 +41,15 @@ public final class CallableInstances {
      * Creates the wrapper for one application.
      *
      * @param cacheTime how long the load balancer keeps the list of another registry
-     * @param needsTls whether to leave out the instances that announce no TLS
      */
     public CallableInstances(
             GossipNode node,
             ApplicationRouting routing,
             CallOutcomes outcomes,
             Duration cacheTime,
-            boolean needsTls) {
-        this.needsTls = needsTls;
+            CallTargets targets) {
+        this.needsTls = targets.security() != null;
+        this.merger = targets.merger();
         this.router =
                 needsTls
                         ? routing.router()
@@ -61,15 +63,12 @@ public final class CallableInstances {
 
     public DiscoveryClient wrap(DiscoveryClient client) {
         return new Blocking(
-                client instanceof MergingDiscoveryClient it ? it.keeping(cacheTime) : client, this);
+                merger == null ? client : merger.forLoadBalancer(client, cacheTime), this);
     }
 
     public ReactiveDiscoveryClient wrap(ReactiveDiscoveryClient client) {
         return new Reactive(
-                client instanceof MergingReactiveDiscoveryClient it
-                        ? it.keeping(cacheTime)
-                        : client,
-                this);
+                merger == null ? client : merger.forLoadBalancer(client, cacheTime), this);
     }
 
     /**

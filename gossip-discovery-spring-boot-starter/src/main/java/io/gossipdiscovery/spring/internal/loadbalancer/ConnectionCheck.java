@@ -2,7 +2,7 @@ package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import io.gossipdiscovery.routing.CallHistory.Target;
 import io.gossipdiscovery.routing.ConnectionFailure;
-import io.gossipdiscovery.spring.internal.tls.ServiceCertificates;
+import io.gossipdiscovery.spring.spi.CallSecurity;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ssl.SslBundles;
@@ -51,17 +51,16 @@ public final class ConnectionCheck {
                     ConnectionCheck::newThread);
 
     private final @Nullable SslBundles bundles;
-    private final @Nullable ServiceCertificates certificates;
+    private final @Nullable CallSecurity security;
 
     /**
      * Creates the check for one application.
      *
      * @param bundles the application's certificates; null if it has none
-     * @param certificates what clients demand of each service; null if they check no names
+     * @param security what clients demand of each service; null if they check no names
      */
-    public ConnectionCheck(
-            @Nullable SslBundles bundles, @Nullable ServiceCertificates certificates) {
-        this.certificates = certificates;
+    public ConnectionCheck(@Nullable SslBundles bundles, @Nullable CallSecurity security) {
+        this.security = security;
         this.bundles = bundles;
     }
 
@@ -97,8 +96,8 @@ public final class ConnectionCheck {
      * each SSL bundle and the JVM's default.
      */
     private boolean anyHandshakeSucceeds(Target address) {
-        if (certificates != null) {
-            return handshakeSucceeds(address, certificates.newContext(address.service()));
+        if (security != null) {
+            return handshakeSucceeds(address, security.newSslContext(address.service()));
         }
         if (bundles != null) {
             for (String name : bundles.getBundleNames()) {

@@ -5,9 +5,9 @@ import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.G
 
 import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.spring.internal.loadbalancer.GatewayAttempts.First;
-import io.gossipdiscovery.spring.internal.tls.VerifyingRoutingFilter;
 
 import org.aopalliance.intercept.MethodInterceptor;
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.cloud.client.ServiceInstance;
@@ -55,8 +55,8 @@ public final class ResendingWebFluxGateway implements BeanPostProcessor {
     public Object postProcessAfterInitialization(Object bean, String name) {
         // A subclass may send in another way. A native image cannot define a proxy class.
         boolean isKnown =
-                bean.getClass() == NettyRoutingFilter.class
-                        || bean.getClass() == VerifyingRoutingFilter.class;
+                bean instanceof NettyRoutingFilter
+                        && AopProxyUtils.ultimateTargetClass(bean) == NettyRoutingFilter.class;
         if (!isKnown || NativeDetector.inNativeImage()) {
             return bean;
         }

@@ -2,7 +2,7 @@ package io.gossipdiscovery.spring.internal.network;
 
 import io.gossipdiscovery.internal.seeds.ThisMachine;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.spring.internal.settings.InvalidGossipPropertyException;
+import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.internal.network;
 
-import static io.gossipdiscovery.spring.internal.settings.InvalidGossipPropertyException.checked;
+import static io.gossipdiscovery.spring.spi.InvalidGossipPropertyException.checked;
 
 import io.gossipdiscovery.config.BindConfig;
 import io.gossipdiscovery.config.GossipConfig;
@@ -9,7 +9,7 @@ import io.gossipdiscovery.internal.encryption.EncryptionKey;
 import io.gossipdiscovery.internal.seeds.ThisMachine;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
-import io.gossipdiscovery.spring.internal.settings.InvalidGossipPropertyException;
+import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 
 import org.springframework.cloud.commons.util.InetUtilsProperties;
 import org.springframework.util.StringUtils;

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.internal.node;
 
 import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.PREFIX;
-import static io.gossipdiscovery.spring.internal.settings.InvalidGossipPropertyException.checked;
+import static io.gossipdiscovery.spring.spi.InvalidGossipPropertyException.checked;
 
 import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.internal.seeds.Seeds;
@@ -10,8 +10,8 @@ import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.spring.internal.network.BindMapping;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.Preset;
-import io.gossipdiscovery.spring.internal.settings.InvalidGossipPropertyException;
 import io.gossipdiscovery.spring.internal.settings.RegistrationProperties;
+import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.commons.util.InetUtilsProperties;

@@ -6,7 +6,7 @@ import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.config.SecurityConfig;
 import io.gossipdiscovery.internal.encryption.KeySource;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
-import io.gossipdiscovery.spring.internal.settings.InvalidGossipPropertyException;
+import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 
 import java.util.function.Supplier;
 import java.util.regex.Matcher;

@@ -2,9 +2,9 @@ package io.gossipdiscovery.spring.internal.node;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.model.Member;
-import io.gossipdiscovery.spring.internal.settings.InvalidGossipPropertyException;
 import io.gossipdiscovery.spring.internal.settings.JoinProperties;
 import io.gossipdiscovery.spring.node.GossipNode;
+import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -8,7 +8,7 @@ import io.gossipdiscovery.config.ProbeConfig;
 import io.gossipdiscovery.config.SuspicionConfig;
 import io.gossipdiscovery.config.SyncConfig;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
-import io.gossipdiscovery.spring.internal.settings.InvalidGossipPropertyException;
+import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,14 +1,14 @@
 package io.gossipdiscovery.spring.internal.registration;
 
 import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.PREFIX;
-import static io.gossipdiscovery.spring.internal.settings.InvalidGossipPropertyException.checked;
+import static io.gossipdiscovery.spring.spi.InvalidGossipPropertyException.checked;
 
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
-import io.gossipdiscovery.spring.internal.settings.InvalidGossipPropertyException;
 import io.gossipdiscovery.spring.internal.settings.ServiceProperties;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
+import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 
 import org.springframework.util.StringUtils;
 

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.internal.registration;
 
 import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.PREFIX;
-import static io.gossipdiscovery.spring.internal.settings.InvalidGossipPropertyException.checked;
+import static io.gossipdiscovery.spring.spi.InvalidGossipPropertyException.checked;
 
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.internal.common.UrlParts;
@@ -10,8 +10,8 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.internal.network.BindMapping;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
-import io.gossipdiscovery.spring.internal.settings.InvalidGossipPropertyException;
 import io.gossipdiscovery.spring.internal.settings.RegistrationProperties.Scheme;
+import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;

@@ -5,8 +5,9 @@ import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryPropert
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
-import io.gossipdiscovery.spring.internal.settings.InvalidGossipPropertyException;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
+import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
+import io.gossipdiscovery.spring.spi.StatusOverride;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,6 +35,7 @@ import java.util.Map;
  */
 public final class GossipAutoServiceRegistration
         implements AutoServiceRegistration,
+                StatusOverride,
                 SmartLifecycle,
                 Ordered,
                 ApplicationListener<AvailabilityChangeEvent<ReadinessState>> {
@@ -192,8 +194,17 @@ public final class GossipAutoServiceRegistration
         }
     }
 
-    /** Sets the status of this application's instances, as an operator does. */
-    synchronized void setStatus(String status) {
+    @Override
+    public void overrideStatus(InstanceStatus status) {
+        setStatus(status.name());
+    }
+
+    @Override
+    public void cancelOverride() {
+        setStatus(GossipServiceRegistry.CANCEL_OVERRIDE);
+    }
+
+    private synchronized void setStatus(String status) {
         if (running) {
             registrations.forEach(registration -> registry.setStatus(registration, status));
         }

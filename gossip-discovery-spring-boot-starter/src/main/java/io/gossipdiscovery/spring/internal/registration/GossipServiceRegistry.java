@@ -174,7 +174,7 @@ public final class GossipServiceRegistry
     }
 
     /** Returns the status with this name, in any case. */
-    static Optional<InstanceStatus> parse(String name) {
+    private static Optional<InstanceStatus> parse(String name) {
         return Arrays.stream(InstanceStatus.values())
                 .filter(status -> status.name().equalsIgnoreCase(name.trim()))
                 .findFirst();

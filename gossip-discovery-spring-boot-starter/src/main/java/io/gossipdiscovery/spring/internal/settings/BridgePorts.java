@@ -1,5 +1,7 @@
 package io.gossipdiscovery.spring.internal.settings;
 
+import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
+
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;

@@ -177,13 +177,11 @@ public record GossipDiscoveryProperties(
      *     when it changes.
      * @param mode Whether a key is required to listen on a non-loopback address. 'auto' requires a
      *     key, 'none' does not.
-     * @param verify The check of certificates in load-balanced calls.
      */
     public record Security(
             @DefaultValue List<String> key,
             @Nullable String keyFile,
-            @DefaultValue("auto") SecurityMode mode,
-            @NestedConfigurationProperty @DefaultValue VerifyProperties verify) {
+            @DefaultValue("auto") SecurityMode mode) {
         public Security {
             key = List.copyOf(key);
         }

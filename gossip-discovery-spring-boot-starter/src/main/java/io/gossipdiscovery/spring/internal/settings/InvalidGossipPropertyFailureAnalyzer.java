@@ -1,5 +1,7 @@
 package io.gossipdiscovery.spring.internal.settings;
 
+import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
+
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 

@@ -14,10 +14,7 @@ import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.model.SiteLink.State;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.Settings;
-import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
-import io.gossipdiscovery.spring.discovery.InstanceFilter;
 import io.gossipdiscovery.spring.discovery.SiteChangedEvent;
-import io.gossipdiscovery.spring.internal.monitoring.AdminDiscoveryClient;
 import io.gossipdiscovery.spring.internal.monitoring.CalledServices;
 import io.gossipdiscovery.spring.internal.monitoring.CalledServices.Found;
 import io.gossipdiscovery.spring.internal.node.ConfigMapping;
@@ -138,16 +135,6 @@ class SitesTest {
         awaitField("gossip", "$.absent[*].state", List.of("FAILED_OVER"));
         awaitMeter("gossip_failover_share", "orders", 1);
         awaitMeter("gossip_callable_instances", "orders", 0);
-        try (AdminDiscoveryClient admin =
-                new AdminDiscoveryClient(
-                        shop.getBean(GossipDiscoveryClient.class),
-                        node,
-                        shop.getBeanProvider(InstanceFilter.class),
-                        shop)) {
-            assertThat(admin.getServices()).contains("orders", "ledger--us");
-            assertThat(admin.getInstances("ledger--us")).isEmpty();
-            assertThat(admin.getInstances("orders")).isEmpty();
-        }
     }
 
     private void anotherRegistryComesFirst() {

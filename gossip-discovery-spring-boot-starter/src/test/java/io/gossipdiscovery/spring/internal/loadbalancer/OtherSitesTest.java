@@ -10,10 +10,8 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.spring.Applications;
-import io.gossipdiscovery.spring.discovery.InstanceFilter;
 import io.gossipdiscovery.spring.discovery.SingleNode;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
-import io.gossipdiscovery.spring.internal.monitoring.AdminDiscoveryClient;
 import io.gossipdiscovery.spring.internal.monitoring.PrometheusTargets;
 import io.gossipdiscovery.spring.node.GossipNode;
 
@@ -145,16 +143,6 @@ class OtherSitesTest {
                                 assertThat(it.getServiceId()).isEqualTo(name);
                                 assertThat(it.getMetadata()).containsEntry("gossip.site", "us");
                             });
-        }
-        try (AdminDiscoveryClient admin =
-                new AdminDiscoveryClient(
-                        blocking,
-                        node,
-                        context.getBeanProvider(InstanceFilter.class),
-                        event -> {})) {
-            assertThat(admin.getServices().stream().flatMap(it -> admin.getInstances(it).stream()))
-                    .isNotEmpty()
-                    .noneMatch(it -> it.getInstanceId().startsWith("far"));
         }
         assertThat(PrometheusTargets.of(node.discovery()).toString())
                 .contains("caller")

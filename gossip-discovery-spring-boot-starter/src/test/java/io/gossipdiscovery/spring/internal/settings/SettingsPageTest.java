@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 
 /**
  * Compares {@code docs/reference/settings.md} with the configuration metadata of the starter and
- * the bridge. To write the table of the page again, run this test with {@code
+ * its extensions. To write the table of the page again, run this test with {@code
  * -Dsettings.rewrite=true}.
  */
 class SettingsPageTest {
@@ -39,6 +39,9 @@ class SettingsPageTest {
     private static final Path BRIDGE =
             DOCS.resolveSibling(
                     "extensions/bridge/src/main/resources/META-INF/spring-configuration-metadata.json");
+    private static final Path VERIFIED_NAMES =
+            DOCS.resolveSibling(
+                    "extensions/verified-names/src/main/resources/META-INF/spring-configuration-metadata.json");
     private static final String TABLE = "| property | default | meaning |\n|---|---|---|\n";
     private static final Pattern NAME =
             Pattern.compile("gossip\\.discovery(\\.[a-z][a-z-]*)+(?![a-z*])");
@@ -147,14 +150,15 @@ class SettingsPageTest {
                 : value.toString().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** Reads the properties of this starter and of the bridge, sorted by name. */
+    /** Reads the properties of this starter and of its extensions, sorted by name. */
     private static Map<String, Map<?, ?>> properties() {
         Map<String, Map<?, ?>> properties = new TreeMap<>();
         try (InputStream in =
                 GossipDiscoveryProperties.class.getResourceAsStream(
                         "/META-INF/spring-configuration-metadata.json")) {
             String json = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-            for (String file : List.of(json, Files.readString(BRIDGE))) {
+            for (String file :
+                    List.of(json, Files.readString(BRIDGE), Files.readString(VERIFIED_NAMES))) {
                 Object all = JsonParserFactory.getJsonParser().parseMap(file).get("properties");
                 for (Object entry : (List<?>) all) {
                     Map<?, ?> property = (Map<?, ?>) entry;

@@ -1,0 +1,31 @@
+package io.gossipdiscovery.spring.migration;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryClient;
+import org.springframework.cloud.client.discovery.composite.reactive.ReactiveCompositeDiscoveryClient;
+
+/**
+ * Makes Spring Cloud's composite clients merge their members' lists, if one member belongs to
+ * another registry. The composite beans themselves stay, because a gateway makes the ids of its
+ * routes from their class names.
+ */
+final class CompositeClientPostProcessor implements BeanPostProcessor {
+    private final ObjectProvider<GossipRegistryMerger> merger;
+
+    CompositeClientPostProcessor(ObjectProvider<GossipRegistryMerger> merger) {
+        this.merger = merger;
+    }
+
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+        if (bean.getClass() == CompositeDiscoveryClient.class) {
+            MergingDiscoveryClient.install((CompositeDiscoveryClient) bean, merger::getObject);
+        }
+        if (bean.getClass() == ReactiveCompositeDiscoveryClient.class) {
+            MergingReactiveDiscoveryClient.install(
+                    (ReactiveCompositeDiscoveryClient) bean, merger::getObject);
+        }
+        return bean;
+    }
+}

@@ -1,0 +1,42 @@
+package io.gossipdiscovery.spring.migration;
+
+import org.springframework.core.Ordered;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The members of one of Spring Cloud's composite clients, by their role.
+ *
+ * @param before fixed lists from the settings that come before all registries
+ * @param others the registries but gossip, of which the first one with instances counts
+ * @param after the other fixed lists
+ * @param <C> the blocking or the reactive client
+ */
+record CompositeMembers<C extends Ordered>(
+        List<C> before, C gossip, List<C> others, List<C> after) {
+    /**
+     * Sorts the clients of a composite.
+     *
+     * @param all in the order in which Spring Cloud asks them
+     * @return empty unless there is gossip and another registry
+     */
+    static <C extends Ordered> Optional<CompositeMembers<C>> of(
+            List<C> all, Class<?> gossipType, Class<?> fixedType) {
+        List<C> before = all.stream().takeWhile(fixedType::isInstance).toList();
+        List<C> rest = all.subList(before.size(), all.size());
+        List<C> after = rest.stream().filter(fixedType::isInstance).toList();
+        List<C> others =
+                rest.stream()
+                        .filter(it -> !fixedType.isInstance(it) && !gossipType.isInstance(it))
+                        .toList();
+        return rest.stream()
+                .filter(it -> gossipType.isInstance(it) && !others.isEmpty())
+                .findFirst()
+                .map(gossip -> new CompositeMembers<>(before, gossip, others, after));
+    }
+
+    boolean prefersGossip() {
+        return gossip.getOrder() < others.get(0).getOrder();
+    }
+}

@@ -1,0 +1,83 @@
+package io.gossipdiscovery.spring.migration;
+
+import io.gossipdiscovery.spring.autoconfigure.ConditionalOnGossipDiscoveryEnabled;
+import io.gossipdiscovery.spring.autoconfigure.GossipDiscoveryAutoConfiguration;
+import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
+import io.gossipdiscovery.spring.discovery.InstanceFilter;
+import io.gossipdiscovery.spring.node.GossipNode;
+import io.gossipdiscovery.spring.spi.StatusOverride;
+
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.SearchStrategy;
+import org.springframework.cloud.client.serviceregistry.ServiceRegistryAutoConfiguration;
+import org.springframework.cloud.client.serviceregistry.endpoint.ServiceRegistryEndpoint;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.Environment;
+
+/**
+ * Merges the instances of another registry with those of gossip, and logs which settings of that
+ * registry must be copied or can be removed.
+ */
+@AutoConfiguration(
+        after = {GossipDiscoveryAutoConfiguration.class, ServiceRegistryAutoConfiguration.class})
+@ConditionalOnBean(GossipNode.class)
+@ConditionalOnGossipDiscoveryEnabled
+public final class GossipMigrationAutoConfiguration {
+
+    @Bean
+    @ConditionalOnMissingBean
+    GossipRegistryMerger gossipRegistryMerger(
+            GossipNode node,
+            ObjectProvider<GossipDiscoveryClient> client,
+            ObjectProvider<InstanceFilter> filters) {
+        GossipDiscoveryClient filtered =
+                client.getIfUnique(
+                        () -> new GossipDiscoveryClient(node, 0, filters.orderedStream().toList()));
+        return new GossipRegistryMerger(node, filtered.router());
+    }
+
+    @Bean
+    @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
+    static CompositeClientPostProcessor gossipCompositeClientPostProcessor(
+            ObjectProvider<GossipRegistryMerger> merger) {
+        return new CompositeClientPostProcessor(merger);
+    }
+
+    @Bean
+    @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
+    SharedInstanceId gossipSharedInstanceId(ConfigurableEnvironment environment) {
+        return new SharedInstanceId(environment);
+    }
+
+    @Bean
+    @ConditionalOnMissingBean
+    LeftoverSettingsLog gossipLeftoverSettingsLog(Environment environment) {
+        return new LeftoverSettingsLog(environment);
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(Endpoint.class)
+    @ConditionalOnBean(
+            value = {ServiceRegistryEndpoint.class, StatusOverride.class},
+            search = SearchStrategy.CURRENT)
+    static class EndpointConfiguration {
+
+        @Bean
+        ServiceRegistryEndpointExtension.Web gossipServiceRegistryWebExtension(BeanFactory beans) {
+            return new ServiceRegistryEndpointExtension.Web(beans);
+        }
+
+        @Bean
+        ServiceRegistryEndpointExtension.Jmx gossipServiceRegistryJmxExtension(BeanFactory beans) {
+            return new ServiceRegistryEndpointExtension.Jmx(beans);
+        }
+    }
+}

@@ -1,0 +1,190 @@
+package io.gossipdiscovery.spring.migration;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.Site;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.Subscription;
+import io.gossipdiscovery.routing.Route;
+import io.gossipdiscovery.routing.Router;
+import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
+import io.gossipdiscovery.spring.node.GossipNode;
+import io.gossipdiscovery.spring.spi.RegistryMerger;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
+import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryClient;
+import org.springframework.cloud.client.discovery.composite.reactive.ReactiveCompositeDiscoveryClient;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.util.CollectionUtils;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * What the discovery clients of an application with two registries share. Does nothing unless one
+ * of them merges lists. Thread-safe.
+ */
+final class GossipRegistryMerger implements RegistryMerger, SmartLifecycle, AutoCloseable {
+    /** Maximum number of services in {@link #indexes}. At the limit, it is cleared. */
+    private static final int MAX_SERVICES = 4096;
+
+    /** The thread that follows the members ends after this time without a change. */
+    private static final long IDLE_SECONDS = 10;
+
+    private final Map<String, RouteIndex> indexes = new ConcurrentHashMap<>();
+    private final GossipNode node;
+    private final Router listing;
+    private final InstanceLifetimes seen = new InstanceLifetimes();
+    private final ExecutorService thread =
+            new ThreadPoolExecutor(
+                    0,
+                    1,
+                    IDLE_SECONDS,
+                    TimeUnit.SECONDS,
+                    new LinkedBlockingQueue<>(),
+                    GossipRegistryMerger::newThread,
+                    new ThreadPoolExecutor.DiscardPolicy());
+    private volatile boolean isUsed;
+    private boolean isRunning;
+    private @Nullable Subscription watcher;
+
+    /**
+     * Creates the merger of one application.
+     *
+     * @param router has the application's instance filters
+     */
+    GossipRegistryMerger(GossipNode node, Router router) {
+        this.node = node;
+        this.listing = router.withInstancesWithoutPort();
+    }
+
+    @Override
+    public DiscoveryClient forLoadBalancer(DiscoveryClient primary, Duration cacheTime) {
+        return primary instanceof CompositeDiscoveryClient composite
+                        && CollectionUtils.firstElement(composite.getDiscoveryClients())
+                                instanceof MergingDiscoveryClient merging
+                ? merging.withCache(cacheTime)
+                : primary;
+    }
+
+    @Override
+    public ReactiveDiscoveryClient forLoadBalancer(
+            ReactiveDiscoveryClient primary, Duration cacheTime) {
+        return primary instanceof ReactiveCompositeDiscoveryClient composite
+                        && CollectionUtils.firstElement(composite.getDiscoveryClients())
+                                instanceof MergingReactiveDiscoveryClient merging
+                ? merging.withCache(cacheTime)
+                : primary;
+    }
+
+    @Override
+    public Optional<Instance> findInGossip(ServiceInstance instance) {
+        if (!isUsed
+                || instance instanceof GossipServiceInstance
+                || instance.getServiceId() == null) {
+            return Optional.empty();
+        }
+        return Optional.ofNullable(index(node.catalog(), instance.getServiceId()).of(instance))
+                .map(CatalogEntry::instance);
+    }
+
+    private static Thread newThread(Runnable work) {
+        Thread thread = new Thread(work, "gossip-migration");
+        thread.setDaemon(true);
+        return thread;
+    }
+
+    /**
+     * Returns the lists for one reader.
+     *
+     * @param kept how long a load balancer keeps an answer of the other registry. Null for other
+     *     readers
+     */
+    MergedListCache newLists(boolean prefersGossip, @Nullable Duration kept) {
+        isUsed = true;
+        watch();
+        return new MergedListCache(
+                this,
+                new InstanceListMerger(seen, prefersGossip, kept != null),
+                kept == null ? Duration.ZERO : kept);
+    }
+
+    /** Returns {@code orders} for the name with the own site, which no other registry knows. */
+    String nameInOtherRegistry(String service) {
+        Optional<String> home = node.catalog().home();
+        return home.isPresent() && home.equals(Site.siteOf(service))
+                ? Site.withoutSite(service)
+                : service;
+    }
+
+    RouteIndex awaitIndex(String service) {
+        return index(node.awaitCatalog(), service);
+    }
+
+    private RouteIndex index(Catalog catalog, String service) {
+        Route route = listing.route(catalog, service, 0);
+        RouteIndex last = indexes.get(service);
+        if (last != null && last.route == route) {
+            return last;
+        }
+        if (indexes.size() >= MAX_SERVICES) {
+            indexes.clear();
+        }
+        RouteIndex next = new RouteIndex(route);
+        indexes.put(service, next);
+        return next;
+    }
+
+    @Override
+    public synchronized void start() {
+        isRunning = true;
+        watch();
+    }
+
+    private synchronized void watch() {
+        GossipDiscovery running = node.running().orElse(null);
+        if (isRunning && isUsed && watcher == null && running != null) {
+            long startNanos = System.nanoTime();
+            watcher =
+                    running.watch(
+                            running::members,
+                            members -> seen.update(members, startNanos, System.nanoTime()),
+                            thread);
+        }
+    }
+
+    @Override
+    public synchronized void stop() {
+        isRunning = false;
+        if (watcher != null) {
+            watcher.close();
+            watcher = null;
+        }
+    }
+
+    @Override
+    public void close() {
+        thread.shutdown();
+    }
+
+    @Override
+    public synchronized boolean isRunning() {
+        return isRunning;
+    }
+
+    /** Starts directly after the node. */
+    @Override
+    public int getPhase() {
+        return GossipNode.PHASE + 1;
+    }
+}

@@ -1,0 +1,97 @@
+package io.gossipdiscovery.spring.migration;
+
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.spring.spi.RegistryMerger;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Remembers when the instances with a {@link SharedInstanceId} have appeared in gossip, and when
+ * they have ended. Another registry learns both only later. One thread writes, and any may read.
+ */
+final class InstanceLifetimes {
+    /**
+     * Time that another registry and its caches may need to list a new instance. With the defaults
+     * of Eureka and Spring Cloud LoadBalancer, it is up to 135 s.
+     */
+    static final long NEW_NANOS = TimeUnit.MINUTES.toNanos(3);
+
+    /** Time that they may need to drop an instance that has crashed. Later, they are believed. */
+    static final long ENDED_NANOS = TimeUnit.MINUTES.toNanos(5);
+
+    /** An instance that is UP within this time after the start of this node has run before. */
+    private static final long JOIN_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /** Above this number of instances, those that have ended are forgotten early. */
+    private static final int MAX_INSTANCES = 50_000;
+
+    private record Key(String service, String id) {
+        Key {
+            service = service.toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** The time is that of the end if it has ended, else that of its appearance. */
+    private record Seen(boolean hasEnded, boolean wasThereBefore, long nanos) {}
+
+    private final Map<Key, Seen> instances = new ConcurrentHashMap<>();
+
+    /**
+     * Takes the current members.
+     *
+     * @param startNanos when this node began to look
+     */
+    void update(List<Member> members, long startNanos, long nowNanos) {
+        Set<Key> live = new HashSet<>();
+        for (Member member : members) {
+            for (Instance instance : member.instances()) {
+                String id = instance.metadata().get(RegistryMerger.ID_KEY);
+                if (id != null && member.status().isLive()) {
+                    Key key = new Key(instance.service(), id);
+                    boolean isOld =
+                            nowNanos - startNanos < JOIN_NANOS
+                                    && instance.status() != InstanceStatus.STARTING;
+                    live.add(key);
+                    instances.merge(
+                            key,
+                            new Seen(false, isOld, nowNanos),
+                            (known, added) -> known.hasEnded ? added : known);
+                }
+            }
+        }
+        instances.replaceAll(
+                (key, seen) ->
+                        seen.hasEnded || live.contains(key)
+                                ? seen
+                                : new Seen(true, false, nowNanos));
+        boolean isFull = instances.size() > MAX_INSTANCES;
+        instances
+                .values()
+                .removeIf(
+                        seen -> seen.hasEnded && (isFull || nowNanos - seen.nanos >= ENDED_NANOS));
+    }
+
+    /** For an instance that gossip does not list now, returns whether it did so lately. */
+    boolean wasListedLately(String service, String id, long nowNanos) {
+        Seen seen = instances.get(new Key(service, id));
+        return seen != null && (!seen.hasEnded || nowNanos - seen.nanos < ENDED_NANOS);
+    }
+
+    /**
+     * For an instance that gossip lists now, returns whether another registry may not know it yet.
+     */
+    boolean isNew(String service, String id, long nowNanos) {
+        Seen seen = instances.get(new Key(service, id));
+        return seen == null
+                || seen.hasEnded
+                || !seen.wasThereBefore && nowNanos - seen.nanos < NEW_NANOS;
+    }
+}

@@ -1,0 +1,215 @@
+package io.gossipdiscovery.spring.migration;
+
+import io.gossipdiscovery.spring.spi.RegistryMerger;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
+import org.springframework.core.env.Environment;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Names the settings of other registries at the start, with their replacements. Logs no values,
+ * because URLs and tokens may be secret.
+ */
+final class LeftoverSettingsLog implements SmartInitializingSingleton {
+    private static final String PREFIX = "gossip.discovery";
+    private static final String NO_SETTING = "see the migration guide";
+
+    private static final Logger log = LoggerFactory.getLogger(LeftoverSettingsLog.class);
+
+    /**
+     * The settings of one registry.
+     *
+     * @param replacements lines of the form {@code OLD NEW}, both without prefix. The first line
+     *     that matches counts. After {@code .*}, the rest of the name stays. {@code ?} means that
+     *     no setting replaces it, although it decides who gets calls
+     */
+    private record Table(
+            KnownRegistry registry, String title, String prefix, String replacements) {}
+
+    private static final List<Table> TABLES =
+            List.of(
+                    new Table(
+                            KnownRegistry.EUREKA,
+                            "Eureka",
+                            "eureka",
+                            """
+                            client.service-url seeds
+                            client.register-with-eureka registration.enabled
+                            client.region region
+                            client.healthcheck.enabled registration.health-group
+                            instance.appname service-name
+                            instance.virtual-host-name service-name
+                            instance.instance-id instance-id
+                            instance.hostname registration.host
+                            instance.ip-address registration.host
+                            instance.non-secure-port registration.port
+                            instance.secure-port registration.port
+                            instance.secure-port-enabled registration.scheme
+                            instance.initial-status ?
+                            instance.metadata-map.zone zone
+                            instance.metadata-map metadata.*"""),
+                    new Table(
+                            KnownRegistry.CONSUL,
+                            "Consul",
+                            "spring.cloud.consul.discovery",
+                            """
+                            register registration.enabled
+                            service-name service-name
+                            instance-id instance-id
+                            hostname registration.host
+                            ip-address registration.host
+                            port registration.port
+                            scheme registration.scheme
+                            instance-zone zone
+                            tags metadata
+                            default-query-tag ?
+                            server-list-query-tags ?
+                            datacenters ?
+                            metadata metadata.*"""),
+                    new Table(
+                            KnownRegistry.NACOS,
+                            "Nacos",
+                            "spring.cloud.nacos.discovery",
+                            """
+                            server-addr seeds
+                            namespace cluster
+                            group cluster
+                            register-enabled registration.enabled
+                            service service-name
+                            ip registration.host
+                            port registration.port
+                            secure registration.scheme
+                            cluster-name zone
+                            weight metadata.weight
+                            metadata metadata.*"""),
+                    new Table(
+                            KnownRegistry.ZOOKEEPER,
+                            "ZooKeeper",
+                            "spring.cloud.zookeeper.discovery",
+                            """
+                            root cluster
+                            register registration.enabled
+                            instance-id instance-id
+                            instance-host registration.host
+                            instance-port registration.port
+                            metadata metadata.*"""));
+
+    private final Environment environment;
+
+    LeftoverSettingsLog(Environment environment) {
+        this.environment = environment;
+    }
+
+    @Override
+    public void afterSingletonsInstantiated() {
+        Set<ConfigurationPropertyName> names = new LinkedHashSet<>();
+        ConfigurationPropertySources.get(environment)
+                .forEach(
+                        source -> {
+                            if (source instanceof IterableConfigurationPropertySource listed) {
+                                listed.forEach(names::add);
+                            }
+                        });
+        TABLES.forEach(table -> report(table, names));
+    }
+
+    private void report(Table table, Set<ConfigurationPropertyName> names) {
+        ConfigurationPropertyName prefix = ConfigurationPropertyName.of(table.prefix);
+        List<String> open = new ArrayList<>();
+        List<String> needless = new ArrayList<>();
+        for (ConfigurationPropertyName name : names) {
+            if (!prefix.isAncestorOf(name)) {
+                continue;
+            }
+            String last = name.getLastElement(ConfigurationPropertyName.Form.DASHED);
+            String replacement = replacement(table, name);
+            if (last.equals(RegistryMerger.ID_KEY)
+                    || last.equals("enabled") && replacement.isEmpty()) {
+                continue; // our own setting, or the one that switches the client off
+            }
+            if (replacement.isEmpty() || names.stream().anyMatch(it -> isBelow(replacement, it))) {
+                needless.add(name.toString());
+            } else {
+                open.add(name + " -> " + replacement + hint(replacement));
+            }
+        }
+        String title = table.title;
+        if (table.registry.isUsed(environment)) {
+            if (!table.registry.registers(environment)
+                    && !environment.containsProperty(PREFIX + ".registration.enabled")) {
+                log.warn(
+                        "This application does not register in {}, but that does not apply to gossip. Set {}.registration.enabled to false if it must get no calls, or else to true.",
+                        title,
+                        PREFIX);
+            }
+            if (!open.isEmpty()) {
+                log.info(
+                        "Gossip does not read these settings of {}. Copy those that must apply to it too: {}",
+                        title,
+                        sorted(open));
+            }
+            return;
+        }
+        if (!open.isEmpty()) {
+            log.warn(
+                    "These settings have no effect without the client of {}. Replace or remove them: {}",
+                    title,
+                    sorted(open));
+        }
+        if (!needless.isEmpty()) {
+            log.info(
+                    "These settings have no effect without the client of {}. You can remove them: {}",
+                    title,
+                    sorted(needless));
+        }
+    }
+
+    /** Returns the full name of the setting that replaces this one, or "" if none is needed. */
+    private static String replacement(Table table, ConfigurationPropertyName name) {
+        for (String line : table.replacements.split("\n")) {
+            String[] oldAndNew = line.split(" ");
+            String old = table.prefix + "." + oldAndNew[0];
+            if (isBelow(old, name) && oldAndNew[1].equals("?")) {
+                return NO_SETTING;
+            }
+            if (isBelow(old, name)) {
+                String rest = name.subName(old.split("\\.").length).toString();
+                return PREFIX
+                        + "."
+                        + oldAndNew[1].replace(
+                                ".*", rest.isEmpty() || rest.startsWith("[") ? rest : "." + rest);
+            }
+        }
+        return "";
+    }
+
+    /** Describes the value of a setting, if the old value cannot be copied. */
+    private static String hint(String replacement) {
+        return switch (replacement) {
+            case PREFIX + ".seeds" ->
+                    " (host:port of other applications, not needed on one machine)";
+            case PREFIX + ".registration.health-group" -> " (the name of a health group)";
+            case PREFIX + ".registration.scheme" -> " (http or https)";
+            default -> "";
+        };
+    }
+
+    private static boolean isBelow(String prefix, ConfigurationPropertyName name) {
+        ConfigurationPropertyName parent = ConfigurationPropertyName.adapt(prefix, '.');
+        return parent.equals(name) || parent.isAncestorOf(name);
+    }
+
+    private static String sorted(List<String> lines) {
+        return lines.stream().sorted().collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,117 @@
+package io.gossipdiscovery.spring.migration;
+
+import io.gossipdiscovery.internal.common.Printable;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.cloud.client.ServiceInstance;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Merges the answers of another registry with what gossip knows now, and can keep these answers for
+ * a while. Does no I/O. Thread-safe.
+ */
+final class MergedListCache {
+    /** After a failure, the other registry is not asked again for at most this time. */
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** While the other registry fails, its last answer is used for this time. */
+    private static final long STALE_NANOS = TimeUnit.MINUTES.toNanos(5);
+
+    private static final Logger log = LoggerFactory.getLogger(GossipRegistryMerger.class);
+
+    /**
+     * An answer of the other registry.
+     *
+     * @param instances null if it has failed
+     * @param listedNanos when it has last listed an instance
+     */
+    private record Answer(
+            @Nullable List<ServiceInstance> instances, long listedNanos, long askAgainNanos) {
+        boolean isRecent(long nowNanos) {
+            return nowNanos - listedNanos < STALE_NANOS;
+        }
+    }
+
+    private final GossipRegistryMerger merger;
+    private final InstanceListMerger merge;
+    private final long keptNanos;
+
+    /**
+     * Only the load balancer keeps answers, and it has an object of this class for each service.
+     */
+    private final Map<String, Answer> kept = new ConcurrentHashMap<>();
+
+    private final AtomicBoolean isFailing = new AtomicBoolean();
+
+    MergedListCache(GossipRegistryMerger merger, InstanceListMerger merge, Duration kept) {
+        this.merger = merger;
+        this.merge = merge;
+        this.keptNanos = TimeUnit.NANOSECONDS.convert(kept);
+    }
+
+    /** Returns the instances, or none if the other registry must be asked. */
+    List<ServiceInstance> known(String service) {
+        Answer answer = kept.get(service);
+        return answer == null || System.nanoTime() - answer.askAgainNanos >= 0
+                ? List.of()
+                : merged(service, answer.instances);
+    }
+
+    List<ServiceInstance> answered(String service, List<ServiceInstance> theirs) {
+        isFailing.set(false);
+        long now = System.nanoTime();
+        Answer last = kept.get(service);
+        // Some clients answer with an empty list if they fail, so a list that has just become empty
+        // is soon checked again.
+
+        keep(
+                service,
+                theirs.isEmpty() && last != null && last.isRecent(now)
+                        ? new Answer(theirs, last.listedNanos, retryTime(now))
+                        : new Answer(
+                                theirs,
+                                theirs.isEmpty() ? now - STALE_NANOS : now,
+                                now + keptNanos));
+        return merged(service, theirs);
+    }
+
+    /** Returns the instances without a new answer of the other registry. May return none. */
+    List<ServiceInstance> failed(String service, Throwable failure) {
+        if (!isFailing.getAndSet(true)) {
+            log.warn(
+                    "The other registry does not answer. Callers still find the instances that gossip knows: {}",
+                    Printable.of(failure));
+        }
+        long now = System.nanoTime();
+        Answer last = kept.get(service);
+        Answer next =
+                last != null && last.isRecent(now)
+                        ? new Answer(last.instances, last.listedNanos, retryTime(now))
+                        : new Answer(null, now - STALE_NANOS, retryTime(now));
+        keep(service, next);
+        return merged(service, next.instances);
+    }
+
+    private long retryTime(long nowNanos) {
+        return nowNanos + Math.min(keptNanos, RETRY_NANOS);
+    }
+
+    private void keep(String service, Answer answer) {
+        if (keptNanos > 0) {
+            kept.put(service, answer);
+        }
+    }
+
+    private List<ServiceInstance> merged(String service, @Nullable List<ServiceInstance> theirs) {
+        RouteIndex index = merger.awaitIndex(service);
+        return merge.of(merger.nameInOtherRegistry(service), index, theirs, System.nanoTime());
+    }
+}

@@ -1,0 +1,63 @@
+package io.gossipdiscovery.spring.migration;
+
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.routing.Route;
+import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.ServiceInstance;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * Finds gossip's entry for an instance of another registry: the one with the same {@link
+ * SharedInstanceId}, or else with the same address. Knows the entries that the route leaves out,
+ * too. Immutable.
+ */
+final class RouteIndex {
+    final Route route;
+
+    /** The entries of the route as Spring Cloud's type, in the same order. */
+    final List<ServiceInstance> instances;
+
+    private final Map<String, CatalogEntry> byId = new HashMap<>();
+    private final Map<String, CatalogEntry> byAddress = new HashMap<>();
+
+    RouteIndex(Route route) {
+        this.route = route;
+        this.instances =
+                route.entries().stream().<ServiceInstance>map(GossipServiceInstance::of).toList();
+        route.entries().forEach(this::add);
+        route.leftOut().keySet().forEach(this::add);
+    }
+
+    private void add(CatalogEntry entry) {
+        if (entry.site().isPresent()) {
+            return; // another site may use the same addresses
+        }
+        String id = SharedInstanceId.of(entry.instance());
+        if (id != null) {
+            byId.putIfAbsent(id, entry);
+        }
+        byAddress.putIfAbsent(address(entry.instance().host(), entry.instance().port()), entry);
+    }
+
+    /** Copies of one checkpoint have the same id, so the address decides among equal ids. */
+    @Nullable CatalogEntry of(ServiceInstance their) {
+        String id = SharedInstanceId.of(their);
+        CatalogEntry atAddress = byAddress.get(address(their.getHost(), their.getPort()));
+        return id == null
+                        || atAddress != null && id.equals(SharedInstanceId.of(atAddress.instance()))
+                ? atAddress
+                : byId.getOrDefault(id, atAddress);
+    }
+
+    private static String address(@Nullable String host, int port) {
+        return String.valueOf(host).replace("[", "").replace("]", "").toLowerCase(Locale.ROOT)
+                + ":"
+                + port;
+    }
+}

@@ -1,0 +1,76 @@
+package io.gossipdiscovery.spring.migration;
+
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.spring.registration.GossipRegistration;
+import io.gossipdiscovery.spring.spi.StatusOverride;
+
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
+import org.springframework.boot.actuate.endpoint.jmx.annotation.EndpointJmxExtension;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExtension;
+import org.springframework.cloud.client.serviceregistry.Registration;
+import org.springframework.cloud.client.serviceregistry.endpoint.ServiceRegistryEndpoint;
+
+import java.util.Arrays;
+
+/**
+ * Makes {@code /actuator/serviceregistry} change the status in gossip too, if Spring Cloud has
+ * given that endpoint to another registry.
+ */
+abstract class ServiceRegistryEndpointExtension {
+
+    private final BeanFactory beans;
+
+    ServiceRegistryEndpointExtension(BeanFactory beans) {
+        this.beans = beans;
+    }
+
+    /** If the other registry cannot be reached, the status still changes in gossip. */
+    @WriteOperation
+    public WebEndpointResponse<?> setStatus(String status) {
+        WebEndpointResponse<?> response;
+        try {
+            response = beans.getBean(ServiceRegistryEndpoint.class).setStatus(status);
+        } catch (RuntimeException e) {
+            if (!(e instanceof IllegalArgumentException)) {
+                setInGossip(status);
+            }
+            throw e;
+        }
+        setInGossip(status);
+        return response;
+    }
+
+    /** UP ends the override: Consul has no other way to end it, and readiness must count again. */
+    private void setInGossip(String status) {
+        Registration ofEndpoint = beans.getBeanProvider(Registration.class).getIfUnique();
+        if (ofEndpoint == null || ofEndpoint instanceof GossipRegistration) {
+            return;
+        }
+        StatusOverride gossip = beans.getBean(StatusOverride.class);
+        if (status.equalsIgnoreCase("UP") || status.equalsIgnoreCase("CANCEL_OVERRIDE")) {
+            gossip.cancelOverride();
+        } else {
+            gossip.overrideStatus(
+                    Arrays.stream(InstanceStatus.values())
+                            .filter(it -> it.name().equalsIgnoreCase(status.trim()))
+                            .findFirst()
+                            .orElse(InstanceStatus.UNKNOWN));
+        }
+    }
+
+    @EndpointWebExtension(endpoint = ServiceRegistryEndpoint.class)
+    static final class Web extends ServiceRegistryEndpointExtension {
+        Web(BeanFactory beans) {
+            super(beans);
+        }
+    }
+
+    @EndpointJmxExtension(endpoint = ServiceRegistryEndpoint.class)
+    static final class Jmx extends ServiceRegistryEndpointExtension {
+        Jmx(BeanFactory beans) {
+            super(beans);
+        }
+    }
+}

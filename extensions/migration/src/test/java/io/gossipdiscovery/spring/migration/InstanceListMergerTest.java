@@ -1,0 +1,252 @@
+package io.gossipdiscovery.spring.migration;
+
+import static io.gossipdiscovery.model.InstanceStatus.DOWN;
+import static io.gossipdiscovery.model.InstanceStatus.DRAINING;
+import static io.gossipdiscovery.model.InstanceStatus.OUT_OF_SERVICE;
+import static io.gossipdiscovery.model.InstanceStatus.STARTING;
+import static io.gossipdiscovery.model.InstanceStatus.UP;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossipdiscovery.internal.catalog.MemberCatalog;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.model.NodeMetadata;
+import io.gossipdiscovery.routing.Router;
+import io.gossipdiscovery.spring.spi.RegistryMerger;
+
+import org.junit.jupiter.api.Test;
+import org.springframework.cloud.client.DefaultServiceInstance;
+import org.springframework.cloud.client.ServiceInstance;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Gossip knows machine N as 10.0.0.N, and the other registry knows it as host-N. */
+class InstanceListMergerTest {
+    private final InstanceLifetimes seen = new InstanceLifetimes();
+    private InstanceListMerger merge = new InstanceListMerger(seen, false, false);
+    private List<Member> members = List.of();
+    private long nowNanos;
+
+    @Test
+    void eachInstanceIsListedOnceAndAsTheOtherRegistryDescribesIt() {
+        gossip(member(2, "b", UP), member(3, null, UP));
+
+        assertThat(hosts(their(1, null), their(2, "b")))
+                .containsExactly("host-1", "host-2", "10.0.0.3");
+    }
+
+    @Test
+    void ifGossipComesFirstItsDescriptionIsUsed() {
+        merge = new InstanceListMerger(seen, true, false);
+        gossip(member(2, "b", UP));
+
+        assertThat(hosts(their(1, null), their(2, "b"))).containsExactly("host-1", "10.0.0.2");
+    }
+
+    @Test
+    void withoutAnIdTheAddressShowsThatTwoInstancesAreOne() {
+        gossip(member(1, null, UP), member(2, null, OUT_OF_SERVICE));
+
+        assertThat(hosts(at("10.0.0.1", null), at("10.0.0.2", null))).containsExactly("10.0.0.1");
+    }
+
+    @Test
+    void anInstanceThatGossipLeavesOutStaysOut() {
+        for (InstanceStatus status : List.of(DRAINING, OUT_OF_SERVICE, DOWN)) {
+            gossip(member(2, "b", status));
+
+            assertThat(hosts(their(1, null), their(2, "b")))
+                    .as("%s", status)
+                    .containsExactly("host-1");
+        }
+    }
+
+    /** Its runner may never return, and it got calls before it had this library. */
+    @Test
+    void aStartingInstanceGetsCallsOnlyIfTheOtherRegistryListsIt() {
+        gossip(member(1, "a", STARTING), member(2, "b", STARTING));
+
+        assertThat(hosts(their(1, "a"))).containsExactly("host-1");
+    }
+
+    @Test
+    void anInstanceThatHasEndedStaysOutForFiveMinutes() {
+        gossip(member(1, "a", UP), member(2, "b", UP));
+        gossip(member(1, "a", UP));
+        assertThat(hosts(their(1, "a"), their(2, "b"))).containsExactly("host-1");
+
+        nowNanos += InstanceLifetimes.ENDED_NANOS;
+        assertThat(hosts(their(1, "a"), their(2, "b")))
+                .containsExactlyInAnyOrder("host-1", "host-2");
+    }
+
+    @Test
+    void afterARollbackTheOldVersionAtTheSameAddressGetsCalls() {
+        gossip(member(1, "a", UP));
+        gossip();
+
+        assertThat(hosts(at("10.0.0.1", "a"))).isEmpty();
+        assertThat(hosts(at("10.0.0.1", null))).containsExactly("10.0.0.1");
+    }
+
+    @Test
+    void afterARestartInPlaceTheNewProcessGetsCallsAtOnce() {
+        gossip(member(1, "a", UP), member(2, "b", UP));
+        hosts(their(1, "a"), their(2, "b"));
+        nowNanos += Duration.ofHours(1).toNanos();
+        gossip(member(1, "c", UP), member(2, "b", UP));
+
+        assertThat(hosts(their(1, "a"), their(2, "b"))).containsExactly("10.0.0.1", "host-2");
+    }
+
+    /** Its seeds or its key may be wrong. */
+    @Test
+    void anInstanceThatNeverJoinsGetsCalls() {
+        gossip(member(1, "a", UP));
+
+        assertThat(hosts(their(1, "a"), their(2, "b")))
+                .containsExactlyInAnyOrder("host-1", "host-2");
+    }
+
+    @Test
+    void anInstanceThatHasOnlyLostItsGossipGetsCalls() {
+        Member alive = member(2, "b", UP);
+        gossip(member(1, "a", UP), alive);
+        gossip(
+                member(1, "a", UP),
+                new Member(alive.id(), MemberStatus.DEAD, 1, alive.metadata(), false, false, true));
+
+        assertThat(hosts(their(1, "a"), their(2, "b")))
+                .containsExactlyInAnyOrder("host-1", "host-2");
+    }
+
+    @Test
+    void anInstanceThatTheOtherRegistryTakesOutStaysOut() {
+        nowNanos = Duration.ofMinutes(1).toNanos();
+        gossip(member(1, "a", UP), member(2, "b", UP));
+
+        hosts(their(1, "a"), their(2, "b"));
+
+        assertThat(hosts(their(1, "a"))).containsExactly("host-1");
+        assertThat(hosts(their(1, "a"), their(2, "b"))).containsExactly("host-1", "host-2");
+    }
+
+    /** Its health check may fail there, or it may lack a tag. */
+    @Test
+    void aNewInstanceThatIsNotListedOnlyTakesThePlaceOfOneThatEnds() {
+        gossip(member(1, "a", UP), member(2, "b", UP));
+        nowNanos = Duration.ofMinutes(1).toNanos();
+        gossip(member(1, "a", UP), member(2, "b", UP), member(3, "c", UP), member(4, "d", UP));
+        assertThat(hosts(their(1, "a"), their(2, "b"))).containsExactly("host-1", "host-2");
+
+        gossip(
+                member(1, "a", UP),
+                member(2, "b", DRAINING),
+                member(3, "c", UP),
+                member(4, "d", UP));
+        assertThat(hosts(their(1, "a"), their(2, "b"))).containsExactly("host-1", "10.0.0.3");
+
+        gossip(member(3, "c", UP), member(4, "d", UP));
+        assertThat(hosts(their(1, "a"), their(2, "b"))).containsExactly("10.0.0.3", "10.0.0.4");
+    }
+
+    @Test
+    void afterTheFirstStepInPlaceTheInstanceIsListedOnce() {
+        nowNanos = Duration.ofMinutes(1).toNanos();
+        gossip(member(1, "a", UP));
+
+        assertThat(hosts(their(1, null))).containsExactly("host-1");
+    }
+
+    @Test
+    void anInstanceThatWasTakenOutStaysOutWhenTheOthersHaveMigrated() {
+        gossip(member(1, "a", UP), member(2, "b", UP));
+        hosts(their(1, "a"));
+        gossip(member(2, "b", UP), member(3, null, UP));
+
+        assertThat(hosts()).containsExactly("10.0.0.3");
+    }
+
+    @Test
+    void afterARollbackOfTheOnlyInstanceCallsTryItsAddress() {
+        merge = new InstanceListMerger(seen, false, true);
+        gossip(member(1, "a", UP));
+        gossip();
+
+        assertThat(hosts(their(1, "a"))).containsExactly("host-1");
+    }
+
+    @Test
+    void theLastInstanceCanBeTakenOutToo() {
+        merge = new InstanceListMerger(seen, false, true);
+        gossip(member(1, "a", UP));
+        hosts(their(1, "a"));
+
+        assertThat(hosts()).isEmpty();
+        assertThat(hosts((ServiceInstance[]) null)).isEmpty();
+        assertThat(hosts(their(1, "a"))).containsExactly("host-1");
+    }
+
+    @Test
+    void aCallerThatStartsLaterLeavesItOutToo() {
+        gossip(member(1, "a", UP), member(2, "b", UP));
+
+        assertThat(hosts(their(1, "a"))).containsExactly("host-1");
+    }
+
+    @Test
+    void ifTheOtherRegistryKnowsNothingOrFailsGossipDecides() {
+        gossip(member(1, "a", UP), member(2, "b", UP));
+
+        assertThat(hosts()).containsExactly("10.0.0.1", "10.0.0.2");
+        hosts(their(1, "a"), their(2, "b"));
+        assertThat(hosts((ServiceInstance[]) null)).containsExactly("10.0.0.1", "10.0.0.2");
+    }
+
+    private void gossip(Member... now) {
+        members = List.of(now);
+        seen.update(members, 0, nowNanos);
+    }
+
+    private List<String> hosts(ServiceInstance... theirs) {
+        RouteIndex index =
+                new RouteIndex(Router.create().route(MemberCatalog.of(members), "stock", 0));
+        return merge.of("STOCK", index, theirs == null ? null : List.of(theirs), nowNanos).stream()
+                .map(ServiceInstance::getHost)
+                .toList();
+    }
+
+    private static Member member(int machine, String id, InstanceStatus status) {
+        String host = "10.0.0." + machine;
+        Instance instance =
+                Instance.of("stock", "stock-" + machine, host, 80)
+                        .withStatus(status)
+                        .withMetadata(metadata(id));
+        return new Member(
+                new NodeId(Address.of(host, 7946), 1),
+                MemberStatus.ALIVE,
+                1,
+                Optional.of(new NodeMetadata(1, new TreeMap<>(), List.of(instance))));
+    }
+
+    private static ServiceInstance their(int machine, String id) {
+        return at("host-" + machine, id);
+    }
+
+    private static ServiceInstance at(String host, String id) {
+        return new DefaultServiceInstance(host, "STOCK", host, 80, false, metadata(id));
+    }
+
+    private static Map<String, String> metadata(String id) {
+        return id == null ? Map.of() : Map.of(RegistryMerger.ID_KEY, id);
+    }
+}

@@ -1,0 +1,212 @@
+package io.gossipdiscovery.spring.admin;
+
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
+import io.gossipdiscovery.spring.discovery.InstanceFilter;
+import io.gossipdiscovery.spring.spi.MonitoredInstances;
+import io.gossipdiscovery.spring.spi.RegistryMerger;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.cloud.client.DefaultServiceInstance;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
+import org.springframework.context.ApplicationEventPublisher;
+
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * What Spring Boot Admin sees: the answers of the application's discovery client, and also the sick
+ * and the crashed instances. Admin then checks their health itself, and notifies. Starting and
+ * stopping instances are left out, because their health would cause a notification in each rollout.
+ *
+ * <p>Admin first asks for the services, then for the instances of each. All answers of such a round
+ * use the instances of one moment. Thread-safe.
+ */
+final class AdminDiscoveryClient implements DiscoveryClient, AutoCloseable {
+    /** Metadata of an instance that is not UP. If metadata changes, Admin checks health at once. */
+    static final String STATUS = "gossip.status";
+
+    /** While crashed instances are listed, Admin is made to ask this often, because they expire. */
+    private static final Duration REFRESH_INTERVAL = Duration.ofMinutes(1);
+
+    private static final Logger log = LoggerFactory.getLogger(AdminDiscoveryClient.class);
+
+    private final DiscoveryClient primary;
+    private final MonitoredInstances monitored;
+    private final List<InstanceFilter> filters;
+    private final ApplicationEventPublisher publisher;
+    private final ScheduledExecutorService timer =
+            new ScheduledThreadPoolExecutor(
+                    1, AdminDiscoveryClient::newThread, new ThreadPoolExecutor.DiscardPolicy());
+
+    private volatile Map<String, List<ServiceInstance>> services = Map.of();
+    private Set<String> listedAddresses = Set.of();
+    private boolean isRefreshScheduled;
+
+    /** Spring calls this constructor, see {@link AdminListenerPostProcessor}. */
+    public AdminDiscoveryClient(
+            DiscoveryClient primary,
+            MonitoredInstances monitored,
+            ObjectProvider<InstanceFilter> filters,
+            ApplicationEventPublisher publisher) {
+        this.primary = primary;
+        this.monitored = monitored;
+        this.filters = filters.orderedStream().toList();
+        this.publisher = publisher;
+    }
+
+    @Override
+    public String description() {
+        return primary.description() + ", with sick and crashed instances";
+    }
+
+    @Override
+    public List<String> getServices() {
+        update();
+        Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        names.addAll(primary.getServices());
+        names.addAll(services.keySet());
+        return List.copyOf(names);
+    }
+
+    @Override
+    public List<ServiceInstance> getInstances(String service) {
+        List<ServiceInstance> all = new ArrayList<>(primary.getInstances(service));
+        all.removeIf(
+                it ->
+                        metadata(it, GossipServiceInstance.SITE)
+                                != null); // their own site watches them
+        all.removeIf(
+                it ->
+                        it instanceof GossipServiceInstance ours
+                                && ours.instance().status() == InstanceStatus.DRAINING);
+        Set<String> addresses = new HashSet<>();
+        all.forEach(it -> addresses.add(address(it)));
+        Set<String> ids =
+                new HashSet<>(); // another registry may know an instance by another address
+        all.stream()
+                .filter(it -> !(it instanceof GossipServiceInstance))
+                .map(it -> metadata(it, RegistryMerger.ID_KEY))
+                .filter(Objects::nonNull)
+                .forEach(ids::add);
+        for (ServiceInstance it : services.getOrDefault(service, List.of())) {
+            if (!addresses.contains(address(it))) {
+                // If it is UP and registers elsewhere too, the primary client decides.
+                String id = metadata(it, RegistryMerger.ID_KEY);
+                if (id == null || it instanceof NotUp && !ids.contains(id)) {
+                    all.add(it);
+                }
+            } else if (it instanceof NotUp) {
+                all.replaceAll(other -> address(other).equals(address(it)) ? it : other);
+            }
+        }
+        return all;
+    }
+
+    @Override
+    public void close() {
+        timer.shutdownNow();
+    }
+
+    private synchronized void update() {
+        Map<String, List<ServiceInstance>> next = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        Set<String> addresses = new HashSet<>();
+        for (MonitoredInstances.Entry it : monitored.list()) {
+            ServiceInstance instance = new GossipServiceInstance(it.instance());
+            if (!isWatched(it, address(instance)) || !isWanted(instance)) {
+                continue;
+            }
+            boolean isUp = it.status().equals(InstanceStatus.UP.name());
+            next.computeIfAbsent(instance.getServiceId(), name -> new ArrayList<>())
+                    .add(isUp ? instance : new NotUp(instance, it.status()));
+            addresses.add(address(instance));
+            if (it.hasCrashed() && !isRefreshScheduled) {
+                isRefreshScheduled = true;
+                timer.schedule(this::refresh, REFRESH_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+            }
+        }
+        services = next;
+        listedAddresses = addresses;
+    }
+
+    /** An instance that starts in place of a crashed one stays, so Admin reports the recovery. */
+    private boolean isWatched(MonitoredInstances.Entry it, String address) {
+        return it.hasCrashed()
+                || switch (it.instance().status()) {
+                    case STARTING -> listedAddresses.contains(address);
+                    case DRAINING -> false;
+                    default -> true;
+                };
+    }
+
+    private boolean isWanted(ServiceInstance instance) {
+        try {
+            return filters.stream().allMatch(filter -> filter.isWanted(instance));
+        } catch (RuntimeException e) {
+            log.debug("An InstanceFilter failed for {}", instance, e);
+            return false;
+        }
+    }
+
+    private void refresh() {
+        synchronized (this) {
+            isRefreshScheduled = false;
+        }
+        publisher.publishEvent(new HeartbeatEvent(this, Instant.now()));
+    }
+
+    private static Thread newThread(Runnable work) {
+        Thread thread = new Thread(work, "gossip-admin");
+        thread.setDaemon(true);
+        return thread;
+    }
+
+    private static @Nullable String metadata(ServiceInstance instance, String key) {
+        Map<String, String> metadata = instance.getMetadata();
+        return metadata == null ? null : metadata.get(key);
+    }
+
+    private static String address(ServiceInstance instance) {
+        return instance.getHost() + ":" + instance.getPort();
+    }
+
+    /** An instance with its status as metadata. */
+    private static final class NotUp extends DefaultServiceInstance {
+        private final URI uri;
+
+        NotUp(ServiceInstance it, String status) {
+            super(
+                    it.getInstanceId(),
+                    it.getServiceId(),
+                    it.getHost(),
+                    it.getPort(),
+                    it.isSecure(),
+                    new TreeMap<>(it.getMetadata()));
+            getMetadata().put(STATUS, status);
+            uri = it.getUri();
+        }
+
+        @Override
+        public URI getUri() {
+            return uri;
+        }
+    }
+}

@@ -1,0 +1,41 @@
+package io.gossipdiscovery.spring.admin;
+
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.config.ConstructorArgumentValues;
+import org.springframework.beans.factory.support.AbstractBeanDefinition;
+import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Gives Spring Boot Admin's discovery listener an {@link AdminDiscoveryClient} as its argument of
+ * the type {@link DiscoveryClient}. That client is an inner bean, so no other bean can get it.
+ *
+ * <p>Admin still creates and configures the listener. So this works with each version of Admin, and
+ * with a listener bean of the application.
+ */
+final class AdminListenerPostProcessor implements BeanFactoryPostProcessor {
+    /** The class that copies the instances of a discovery client into Admin. */
+    static final String LISTENER =
+            "de.codecentric.boot.admin.server.cloud.discovery.InstanceDiscoveryListener";
+
+    @Override
+    public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
+        Class<?> listener = ClassUtils.resolveClassName(LISTENER, beans.getBeanClassLoader());
+        for (String name : beans.getBeanNamesForType(listener, true, false)) {
+            if (beans.containsBeanDefinition(name)) {
+                addClient(beans.getBeanDefinition(name).getConstructorArgumentValues());
+            }
+        }
+    }
+
+    /** An application that was processed ahead of time has the argument already. */
+    private static void addClient(ConstructorArgumentValues arguments) {
+        if (arguments.isEmpty()) {
+            RootBeanDefinition client = new RootBeanDefinition(AdminDiscoveryClient.class);
+            client.setAutowireMode(AbstractBeanDefinition.AUTOWIRE_CONSTRUCTOR);
+            arguments.addGenericArgumentValue(client, DiscoveryClient.class.getName());
+        }
+    }
+}

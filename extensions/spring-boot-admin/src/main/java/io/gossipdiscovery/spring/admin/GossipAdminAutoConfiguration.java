@@ -1,0 +1,25 @@
+package io.gossipdiscovery.spring.admin;
+
+import io.gossipdiscovery.spring.autoconfigure.ConditionalOnGossipDiscoveryEnabled;
+import io.gossipdiscovery.spring.autoconfigure.GossipDiscoveryAutoConfiguration;
+import io.gossipdiscovery.spring.node.GossipNode;
+
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.context.annotation.Bean;
+
+/** Shows a Spring Boot Admin server the unhealthy and crashed instances that callers do not see. */
+@AutoConfiguration(after = GossipDiscoveryAutoConfiguration.class)
+@ConditionalOnClass(name = AdminListenerPostProcessor.LISTENER)
+@ConditionalOnBean(GossipNode.class)
+@ConditionalOnGossipDiscoveryEnabled
+public final class GossipAdminAutoConfiguration {
+
+    @Bean
+    @ConditionalOnMissingBean
+    static AdminListenerPostProcessor gossipAdminListenerPostProcessor() {
+        return new AdminListenerPostProcessor();
+    }
+}

@@ -1,0 +1,129 @@
+package io.gossipdiscovery.spring.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.gossipdiscovery.catalog.Site;
+import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.model.SiteLink;
+import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
+import io.gossipdiscovery.spring.discovery.InstanceFilter;
+import io.gossipdiscovery.spring.internal.monitoring.NodeMonitoredInstances;
+import io.gossipdiscovery.spring.node.GossipNode;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.support.StaticListableBeanFactory;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+/** Spring Boot Admin gets the instances whose health says something about the service. */
+class AdminDiscoveryClientTest {
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+
+    private final InstanceFilter filter = instance -> !"hidden".equals(instance.getInstanceId());
+    private final GossipNode node = new GossipNode(alone(), Duration.ofSeconds(1));
+    private final AdminDiscoveryClient client =
+            new AdminDiscoveryClient(
+                    new GossipDiscoveryClient(node, 0, List.of(filter)),
+                    new NodeMonitoredInstances(node),
+                    new StaticListableBeanFactory(Map.of("filter", filter))
+                            .getBeanProvider(InstanceFilter.class),
+                    event -> {});
+
+    @BeforeEach
+    void start() {
+        node.start();
+    }
+
+    @AfterEach
+    void close() {
+        client.close();
+        node.close();
+    }
+
+    @Test
+    void aStartAndAStopAreNotShown() {
+        assertThat(listedAfter("stock-1", InstanceStatus.STARTING)).isEmpty();
+        assertThat(listedAfter("stock-1", InstanceStatus.UP)).containsExactly("stock-1 null");
+        assertThat(listedAfter("stock-1", InstanceStatus.DRAINING)).isEmpty();
+    }
+
+    @Test
+    void aSickInstanceStaysAlsoWhileItStartsAgain() {
+        assertThat(listedAfter("stock-1", InstanceStatus.DOWN)).containsExactly("stock-1 DOWN");
+        assertThat(listedAfter("stock-1", InstanceStatus.STARTING))
+                .containsExactly("stock-1 STARTING");
+    }
+
+    @Test
+    void theFiltersOfTheApplicationApply() {
+        assertThat(listedAfter("hidden", InstanceStatus.DOWN)).isEmpty();
+    }
+
+    @Test
+    void aHeldInstanceWithAnActuatorStaysWhileItIsSick() {
+        Instance old =
+                Instance.of("old", "old-1", "127.0.0.1", 8081)
+                        .withMetadata(Map.of("management.port", "8081"))
+                        .withStatus(InstanceStatus.DOWN);
+        node.discovery().held().hold(Instance.of("db", "db-1", "127.0.0.1", 5432), Holding.BESIDE);
+        node.discovery().held().hold(old, Holding.ELSEWHERE);
+
+        assertThat(listedAfter("stock-1", InstanceStatus.UP)).contains("old-1 DOWN");
+    }
+
+    @Test
+    void theInstancesOfOtherSitesAreLeftToTheirOwnAdmin() {
+        node.discovery()
+                .held()
+                .announce(
+                        new SiteLink(
+                                "eu",
+                                "us",
+                                0,
+                                SiteLink.State.LINKED,
+                                Instant.EPOCH,
+                                Duration.ZERO,
+                                ""));
+        Instance imported =
+                Instance.of("ledger--us", "far", "127.0.0.1", 8082)
+                        .withMetadata(Map.of(Site.FAIL_OVER, "also", "management.port", "81"));
+        node.discovery().held().hold(imported, Holding.ELSEWHERE);
+        await().atMost(LIMIT).until(() -> !node.discovery().route("ledger").instances().isEmpty());
+
+        assertThat(client.getServices()).contains("ledger", "ledger--us");
+        assertThat(listedAfter("stock-1", InstanceStatus.UP)).containsExactly("stock-1 null");
+    }
+
+    private static GossipConfig alone() {
+        GossipConfig local = GossipConfig.local();
+        return local.cluster("test-" + UUID.randomUUID())
+                .seeds(List.of())
+                .bind(local.bind().withPorts(0, 0));
+    }
+
+    /** Registers an instance, and then asks as Admin does. */
+    private List<String> listedAfter(String id, InstanceStatus status) {
+        Instance instance = Instance.of("stock", id, "127.0.0.1", 8080).withStatus(status);
+        node.discovery().register(instance);
+        await().atMost(LIMIT)
+                .until(() -> node.discovery().members().get(0).instances().contains(instance));
+        return client.getServices().stream()
+                .flatMap(service -> client.getInstances(service).stream())
+                .map(
+                        it ->
+                                it.getInstanceId()
+                                        + " "
+                                        + it.getMetadata().get(AdminDiscoveryClient.STATUS))
+                .toList();
+    }
+}

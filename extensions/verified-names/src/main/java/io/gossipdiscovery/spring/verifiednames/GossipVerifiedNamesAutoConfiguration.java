@@ -1,0 +1,100 @@
+package io.gossipdiscovery.spring.verifiednames;
+
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.ssl.SslBundles;
+import org.springframework.cloud.gateway.filter.NettyRoutingFilter;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+import org.springframework.util.StringUtils;
+import org.springframework.util.function.SingletonSupplier;
+import org.springframework.web.client.RestClient;
+import org.springframework.web.reactive.function.client.WebClient;
+
+/**
+ * Checks the name of the service in the certificate of each load-balanced call. Stays on if gossip
+ * is switched off, so that going back to another registry does not end the check.
+ */
+@AutoConfiguration
+@Conditional(GossipVerifiedNamesAutoConfiguration.IsSet.class)
+public final class GossipVerifiedNamesAutoConfiguration {
+    @Bean
+    @ConditionalOnMissingBean
+    ServiceCertificates gossipServiceCertificates(
+            Environment environment, ObjectProvider<SslBundles> bundles) {
+        return new ServiceCertificates(
+                VerifyProperties.of(environment), SingletonSupplier.of(bundles::getObject));
+    }
+
+    @Bean
+    @ConditionalOnMissingBean
+    UnpreparedClientLog gossipUnpreparedClientLog() {
+        return new UnpreparedClientLog();
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    static class LoadBalancers {
+        @Bean
+        static MaskingLoadBalancers gossipMaskingLoadBalancers(ListableBeanFactory beans) {
+            return new MaskingLoadBalancers(beans);
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(RestClient.class)
+    static class Blocking {
+        @Bean
+        static VerifyingRequestFactory.Installer gossipVerifyingRequestFactories(
+                ConfigurableListableBeanFactory beans) {
+            return new VerifyingRequestFactory.Installer(beans);
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(WebClient.class)
+    static class Reactive {
+        @Bean
+        static VerifyingConnector.Installer gossipVerifyingConnectors(
+                ConfigurableListableBeanFactory beans) {
+            return new VerifyingConnector.Installer(beans);
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = "feign.Client")
+    static class Feign {
+        @Bean
+        static VerifyingFeignClient.Installer gossipVerifyingFeign(ListableBeanFactory beans) {
+            return new VerifyingFeignClient.Installer(beans);
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(
+            value = NettyRoutingFilter.class,
+            name = "reactor.netty.http.client.HttpClient")
+    static class Gateway {
+        @Bean
+        static VerifyingRoutingFilter.Installer gossipVerifyingGateway(ListableBeanFactory beans) {
+            return new VerifyingRoutingFilter.Installer(beans);
+        }
+    }
+
+    /** One of the two properties is enough. The start then fails, and names the other. */
+    static final class IsSet implements Condition {
+        @Override
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            VerifyProperties settings = VerifyProperties.of(context.getEnvironment());
+            return StringUtils.hasText(settings.bundle()) || StringUtils.hasText(settings.name());
+        }
+    }
+}

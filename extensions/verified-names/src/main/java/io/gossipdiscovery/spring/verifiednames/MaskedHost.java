@@ -1,0 +1,52 @@
+package io.gossipdiscovery.spring.verifiednames;
+
+import org.jspecify.annotations.Nullable;
+
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.Locale;
+import java.util.UUID;
+
+/**
+ * The host of an instance and the service that the caller asked for, written as one host name that
+ * does not exist (RFC 6761, section 6.4). It gets from the load balancer to the last step of a
+ * client in the URL, which is all that each client passes on.
+ */
+record MaskedHost(String service, String host) {
+    /** The random part keeps others from writing such a name, for example in a link. */
+    private static final String SUFFIX = "." + UUID.randomUUID() + ".needs-name-check.invalid";
+
+    /** Returns null for any other host. */
+    static @Nullable MaskedHost parse(@Nullable String masked) {
+        if (masked == null || !masked.endsWith(SUFFIX)) {
+            return null;
+        }
+        String[] parts = masked.split("\\.", 3);
+        return new MaskedHost(decode(parts[0]), decode(parts[1]));
+    }
+
+    static boolean isIn(String text) {
+        return text.contains(SUFFIX);
+    }
+
+    String masked() {
+        return encode(service.toLowerCase(Locale.ROOT)) + "." + encode(host) + SUFFIX;
+    }
+
+    /** Returns the URL with TLS and the real host. Keeps all escapes. */
+    URI unmask(URI url) {
+        String address = host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host;
+        String port = url.getPort() < 0 ? "" : ":" + url.getPort();
+        String query = url.getRawQuery() == null ? "" : "?" + url.getRawQuery();
+        return URI.create("https://" + address + port + url.getRawPath() + query);
+    }
+
+    private static String encode(String text) {
+        return HexFormat.of().formatHex(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static String decode(String hex) {
+        return new String(HexFormat.of().parseHex(hex), StandardCharsets.UTF_8);
+    }
+}

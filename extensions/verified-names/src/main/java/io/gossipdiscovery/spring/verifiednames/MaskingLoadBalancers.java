@@ -1,0 +1,96 @@
+package io.gossipdiscovery.spring.verifiednames;
+
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.DefaultResponse;
+import org.springframework.cloud.client.loadbalancer.Request;
+import org.springframework.cloud.client.loadbalancer.Response;
+import org.springframework.cloud.client.loadbalancer.RetryableRequestContext;
+import org.springframework.cloud.client.loadbalancer.reactive.ReactiveLoadBalancer;
+import org.springframework.cloud.loadbalancer.core.ReactorServiceInstanceLoadBalancer;
+import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
+import org.springframework.core.PriorityOrdered;
+
+import reactor.core.publisher.Mono;
+
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Makes each load balancer answer with a {@link MaskedInstance}. Wraps the factory, because every
+ * client asks it by the name of the service, also for a load balancer of the application.
+ */
+final class MaskingLoadBalancers
+        implements BeanPostProcessor, PriorityOrdered, SmartInitializingSingleton {
+    private final ListableBeanFactory beans;
+    private final Set<String> wrapped = ConcurrentHashMap.newKeySet();
+
+    MaskingLoadBalancers(ListableBeanFactory beans) {
+        this.beans = beans;
+    }
+
+    /** Comes first, because another post-processor may need the factory. */
+    @Override
+    public int getOrder() {
+        return HIGHEST_PRECEDENCE;
+    }
+
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+        if (!(bean instanceof LoadBalancerClientFactory)) {
+            return bean;
+        }
+        ProxyFactory proxy = new ProxyFactory(bean);
+        proxy.setProxyTargetClass(true);
+        proxy.addAdvice((MethodInterceptor) MaskingLoadBalancers::mask);
+        wrapped.add(name);
+        return proxy.getProxy();
+    }
+
+    @Override
+    public void afterSingletonsInstantiated() {
+        Set<String> all = beans.getBeansOfType(LoadBalancerClientFactory.class).keySet();
+        if (all.isEmpty() || !wrapped.containsAll(all)) {
+            throw ServiceCertificates.refusal(
+                    "the LoadBalancerClientFactory belongs to another context, is missing, or was"
+                            + " created before the post-processors",
+                    "Keep Spring Cloud LoadBalancer on, and inject its factory into"
+                            + " post-processors as an ObjectProvider.");
+        }
+    }
+
+    @SuppressWarnings("unchecked")
+    private static @Nullable Object mask(MethodInvocation call) throws Throwable {
+        Object result = call.proceed();
+        return result instanceof ReactiveLoadBalancer<?> balancer
+                        && call.getArguments()[0] instanceof String service
+                ? new Masking(service, (ReactiveLoadBalancer<ServiceInstance>) balancer)
+                : result;
+    }
+
+    private record Masking(String service, ReactiveLoadBalancer<ServiceInstance> balancer)
+            implements ReactorServiceInstanceLoadBalancer {
+        @Override
+        @SuppressWarnings("rawtypes")
+        public Mono<Response<ServiceInstance>> choose(Request request) {
+            // Spring Cloud's retry removes the previous instance from a list of real ones.
+            if (request != null
+                    && request.getContext() instanceof RetryableRequestContext retry
+                    && retry.getPreviousServiceInstance() instanceof MaskedInstance previous) {
+                retry.setPreviousServiceInstance(MaskedInstance.unmask(previous));
+            }
+            return Mono.from(balancer.choose(request)).map(this::mask);
+        }
+
+        private Response<ServiceInstance> mask(Response<ServiceInstance> chosen) {
+            ServiceInstance real = chosen.getServer();
+            return real == null ? chosen : new DefaultResponse(new MaskedInstance(service, real));
+        }
+    }
+}

@@ -1,0 +1,127 @@
+package io.gossipdiscovery.spring.verifiednames;
+
+import io.gossipdiscovery.catalog.Site;
+import io.gossipdiscovery.spring.spi.CallSecurity;
+import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
+
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.boot.ssl.NoSuchSslBundleException;
+import org.springframework.boot.ssl.SslBundle;
+import org.springframework.boot.ssl.SslBundles;
+import org.springframework.cloud.client.ServiceInstance;
+
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import javax.net.ssl.SSLContext;
+
+/** Knows which certificate each called service must have. Thread-safe. */
+final class ServiceCertificates implements CallSecurity, SmartInitializingSingleton {
+    private static final String BUNDLE = VerifyProperties.PREFIX + ".bundle";
+    private static final String NAME = VerifyProperties.PREFIX + ".name";
+    private static final String SERVICE = "{service}";
+    private static final String URI_OR_DNS_NAME = "[a-z][a-z0-9+.-]*://[!-~&&[^*{}]]+|[\\w.-]+";
+
+    private final String bundleName;
+    private final String pattern;
+    private final Supplier<SslBundles> bundles;
+
+    /**
+     * Checks the settings.
+     *
+     * @param bundles asked late, because the source of a bundle may need an HTTP client itself
+     */
+    ServiceCertificates(VerifyProperties settings, Supplier<SslBundles> bundles) {
+        this.bundleName = settings.bundle();
+        this.pattern = settings.name();
+        this.bundles = bundles;
+        if (!pattern.contains(SERVICE) || !pattern.replace(SERVICE, "x").matches(URI_OR_DNS_NAME)) {
+            throw new InvalidGossipPropertyException(
+                    NAME,
+                    "is '" + pattern + "', which is no URI or DNS name with " + SERVICE + " in it",
+                    "Set it to the name in your certificates, such as 'spiffe://shop/{service}' or"
+                            + " '{service}.shop.internal'.");
+        }
+    }
+
+    /**
+     * Returns the error for a client that cannot check names. Its message has the fix, because a
+     * call may throw it too.
+     */
+    static InvalidGossipPropertyException refusal(String reason, String fix) {
+        return new InvalidGossipPropertyException(
+                VerifyProperties.PREFIX,
+                "is set, but " + reason + ". " + fix,
+                "Change the client as described. The guide 'Secure' lists the clients that check names.");
+    }
+
+    @Override
+    public void afterSingletonsInstantiated() {
+        bundle();
+    }
+
+    /** Returns a new context that accepts only the service. It shares no TLS session. */
+    @Override
+    public SSLContext newSslContext(String service) {
+        return tls(bundle(), service).newContext();
+    }
+
+    @Override
+    public ServiceInstance unwrap(ServiceInstance chosen) {
+        return MaskedInstance.unmask(chosen);
+    }
+
+    /**
+     * Returns a function from a service to its own HTTP client. Services share no client, so they
+     * share no connection and no TLS session. After a reload of the bundle, each gets a new one.
+     */
+    <T> Function<String, T> perService(Function<ServiceTls, T> newClient) {
+        record Made<C>(SslBundle bundle, C client) {}
+        Map<String, Made<T>> clients = new ConcurrentHashMap<>();
+        return service -> {
+            SslBundle bundle = bundle();
+            Made<T> made = clients.get(service);
+            if (made == null || made.bundle() != bundle) {
+                made =
+                        clients.compute(
+                                service,
+                                (key, old) ->
+                                        old != null && old.bundle() == bundle
+                                                ? old
+                                                : new Made<>(
+                                                        bundle,
+                                                        newClient.apply(tls(bundle, service))));
+            }
+            return made.client();
+        };
+    }
+
+    SslBundle bundle() {
+        try {
+            return bundles.get().getBundle(bundleName);
+        } catch (NoSuchSslBundleException e) {
+            throw new InvalidGossipPropertyException(
+                    BUNDLE,
+                    "is '" + bundleName + "', but no SSL bundle has this name",
+                    "Set it to the name of a bundle below spring.ssl.bundle.");
+        }
+    }
+
+    /**
+     * A call to {@code orders--us} also accepts the name of {@code orders}. Only the text decides
+     * that, because members say which sites there are.
+     */
+    private ServiceTls tls(SslBundle bundle, String service) {
+        String called = service.toLowerCase(Locale.ROOT);
+        return new ServiceTls(
+                bundle,
+                Stream.of(Site.withoutSite(called), called)
+                        .distinct()
+                        .map(it -> pattern.replace(SERVICE, it))
+                        .toList());
+    }
+}

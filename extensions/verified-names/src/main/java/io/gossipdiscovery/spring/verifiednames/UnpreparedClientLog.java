@@ -1,0 +1,89 @@
+package io.gossipdiscovery.spring.verifiednames;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.CompletionContext;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerLifecycle;
+import org.springframework.cloud.client.loadbalancer.Request;
+import org.springframework.cloud.client.loadbalancer.RequestData;
+import org.springframework.cloud.client.loadbalancer.RequestDataContext;
+import org.springframework.cloud.client.loadbalancer.Response;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.http.HttpHeaders;
+
+import java.net.UnknownHostException;
+import java.nio.channels.UnresolvedAddressException;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/** Explains, once for each service, why a client could not resolve a {@link MaskedHost}. */
+final class UnpreparedClientLog implements LoadBalancerLifecycle<Object, Object, ServiceInstance> {
+    private static final Logger log = LoggerFactory.getLogger(UnpreparedClientLog.class);
+    private static final int MAX_CAUSES = 8;
+    private static final String IP_ADDRESS = "[\\d.]+|.*:.*";
+
+    private final Set<String> logged = ConcurrentHashMap.newKeySet();
+
+    @Override
+    public void onStart(Request<Object> request) {}
+
+    @Override
+    public void onStartRequest(
+            Request<Object> request, @Nullable Response<ServiceInstance> chosen) {
+        // A gateway accepts the WebSocket first, and then closes it without reporting a failure.
+        ServiceInstance called = chosen == null ? null : chosen.getServer();
+        MaskedHost host = called == null ? null : MaskedHost.parse(called.getHost());
+        if (host != null && isWebSocket(request) && logged.add("WebSocket " + host.service())) {
+            log.error(
+                    "A WebSocket to {} is not opened, because its client cannot check the name in the"
+                            + " certificate, as {} demands. Give the route a fixed wss:// address",
+                    host.service(),
+                    VerifyProperties.PREFIX);
+        }
+    }
+
+    private static boolean isWebSocket(Request<Object> request) {
+        RequestData data =
+                request.getContext() instanceof RequestDataContext context
+                        ? context.getClientRequest()
+                        : null;
+        HttpHeaders headers = data == null ? null : data.getHeaders();
+        return headers != null && "websocket".equalsIgnoreCase(headers.getUpgrade());
+    }
+
+    @Override
+    public void onComplete(CompletionContext<Object, ServiceInstance, Object> outcome) {
+        Throwable failure = outcome.getThrowable();
+        Response<ServiceInstance> chosen = outcome.getLoadBalancerResponse();
+        ServiceInstance called = failure == null || chosen == null ? null : chosen.getServer();
+        MaskedHost host = called == null ? null : MaskedHost.parse(called.getHost());
+        if (failure != null
+                && host != null
+                && isUnresolved(host, failure)
+                && logged.add(host.service())) {
+            log.error(
+                    "A call to {} was not sent, because its client cannot check the name in the"
+                            + " certificate, as {} demands. Build its request factory or connector with"
+                            + " Spring Boot's ClientHttpRequestFactoryBuilder or"
+                            + " ClientHttpConnectorBuilder bean",
+                    host.service(),
+                    VerifyProperties.PREFIX);
+        }
+    }
+
+    private static boolean isUnresolved(MaskedHost host, Throwable failure) {
+        // The JDK's client does not say which name it could not resolve.
+        if (NestedExceptionUtils.getMostSpecificCause(failure)
+                instanceof UnresolvedAddressException) {
+            return host.host().matches(IP_ADDRESS);
+        }
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(MAX_CAUSES)
+                .anyMatch(
+                        it -> it instanceof UnknownHostException && MaskedHost.isIn(it.toString()));
+    }
+}

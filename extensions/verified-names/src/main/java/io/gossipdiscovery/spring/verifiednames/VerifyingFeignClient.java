@@ -1,0 +1,97 @@
+package io.gossipdiscovery.spring.verifiednames;
+
+import feign.Client;
+import feign.Request;
+import feign.Response;
+
+import org.springframework.beans.DirectFieldAccessor;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+
+import java.io.IOException;
+import java.net.URI;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/**
+ * The last step of Feign.
+ *
+ * @param ordinary sends the requests that are not load-balanced
+ */
+record VerifyingFeignClient(Client ordinary, Function<String, Client> byService) implements Client {
+    private static final String PACKAGE = "org.springframework.cloud.openfeign.loadbalancer.";
+
+    private static final Set<String> LOAD_BALANCING_CLIENTS =
+            Set.of(
+                    PACKAGE + "FeignBlockingLoadBalancerClient",
+                    PACKAGE + "RetryableFeignBlockingLoadBalancerClient");
+
+    /** These have no settings that we would lose: timeouts come with each request. */
+    private static final Set<String> DEFAULT_CLIENTS =
+            Set.of("feign.Client$Default", "feign.DefaultClient");
+
+    @Override
+    public Response execute(Request request, Request.Options options) throws IOException {
+        // Feign allows URLs that are no URI. Those of the load balancer always are.
+        URI url = MaskedHost.isIn(request.url()) ? URI.create(request.url()) : null;
+        MaskedHost host = url == null ? null : MaskedHost.parse(url.getHost());
+        if (url == null || host == null) {
+            return ordinary.execute(request, options);
+        }
+        Request unmasked =
+                Request.create(
+                        request.httpMethod(),
+                        host.unmask(url).toString(),
+                        request.headers(),
+                        request.body(),
+                        request.charset(),
+                        request.requestTemplate());
+        Request.Options withoutRedirects =
+                new Request.Options(
+                        options.connectTimeoutMillis(),
+                        TimeUnit.MILLISECONDS,
+                        options.readTimeoutMillis(),
+                        TimeUnit.MILLISECONDS,
+                        false);
+        return byService.apply(host.service()).execute(unmasked, withoutRedirects);
+    }
+
+    /** Puts this client behind the one that asks the load balancer. */
+    record Installer(ListableBeanFactory beans) implements BeanPostProcessor {
+        @Override
+        public Object postProcessBeforeInitialization(Object bean, String name) {
+            if (!LOAD_BALANCING_CLIENTS.contains(bean.getClass().getName())) {
+                return bean;
+            }
+            DirectFieldAccessor fields = new DirectFieldAccessor(bean);
+            Client library = (Client) Objects.requireNonNull(fields.getPropertyValue("delegate"));
+            if (!DEFAULT_CLIENTS.contains(library.getClass().getName())) {
+                throw ServiceCertificates.refusal(
+                        "Feign sends with "
+                                + library.getClass().getName()
+                                + ", which checks no names",
+                        "Use Feign's default client, for example with"
+                                + " spring.cloud.openfeign.httpclient.hc5.enabled=false.");
+            }
+            ServiceCertificates certificates = beans.getBean(ServiceCertificates.class);
+            if (certificates.bundle().getOptions().isSpecified()) {
+                throw ServiceCertificates.refusal(
+                        "Feign's client cannot apply the ciphers and protocols of the SSL bundle",
+                        "Use a bundle without options.");
+            }
+            fields.setPropertyValue(
+                    "delegate",
+                    new VerifyingFeignClient(
+                            library, certificates.perService(Installer::newClient)));
+            return bean;
+        }
+
+        /** The JDK shares a connection only among calls with the same socket factory. */
+        @SuppressWarnings("deprecation") // the Feign of Spring Boot 3 lacks its successor
+        private static Client newClient(ServiceTls tls) {
+            return new Client.Default(tls.newContext().getSocketFactory(), null);
+        }
+    }
+}

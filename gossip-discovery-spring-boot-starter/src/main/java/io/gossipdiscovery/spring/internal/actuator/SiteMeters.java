@@ -1,0 +1,133 @@
+package io.gossipdiscovery.spring.internal.actuator;
+
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.Site;
+import io.gossipdiscovery.model.SiteLink;
+import io.gossipdiscovery.spring.internal.actuator.SitesDescriptor.ImportDescriptor;
+import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
+import io.gossipdiscovery.spring.node.GossipNode;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+
+/** The gauges of other sites in one registry. They come and go with the sites. Thread-safe. */
+public final class SiteMeters {
+    private final GossipNode node;
+    private final MeterRegistry registry;
+    private final Map<String, List<Gauge>> bySite = new HashMap<>();
+    private final Map<String, List<Gauge>> byService = new HashMap<>();
+
+    public SiteMeters(GossipNode node, MeterRegistry registry) {
+        this.node = node;
+        this.registry = registry;
+    }
+
+    /**
+     * Adds and removes gauges, so that they fit the present catalog.
+     *
+     * @param called the services that this application has called, each with the discovery client
+     *     of its load balancer
+     */
+    public synchronized void update(Map<String, DiscoveryClient> called) {
+        Catalog catalog = node.catalog();
+        update(
+                bySite,
+                catalog.sites().stream().map(Site::name).collect(Collectors.toSet()),
+                this::registerSite);
+        update(
+                byService,
+                called.keySet().stream()
+                        .filter(it -> !catalog.remote(it).isEmpty())
+                        .collect(Collectors.toSet()),
+                name -> registerService(name, Objects.requireNonNull(called.get(name))));
+    }
+
+    private void update(
+            Map<String, List<Gauge>> gauges,
+            Set<String> names,
+            Function<String, List<Gauge>> register) {
+        gauges.forEach(
+                (name, list) -> {
+                    if (!names.contains(name)) {
+                        list.forEach(registry::remove);
+                    }
+                });
+        gauges.keySet().retainAll(names);
+        names.forEach(name -> gauges.computeIfAbsent(name, register));
+    }
+
+    private List<Gauge> registerSite(String name) {
+        List<Gauge> gauges = new ArrayList<>();
+        for (SiteLink.State state : SiteLink.State.values()) {
+            gauges.add(
+                    ofSite("gossip.site.state", name, site -> site.state() == state ? 1 : 0)
+                            .tag("state", state.name().toLowerCase(Locale.ROOT))
+                            .description(
+                                    "1 for the present state of another site: linked, connecting,"
+                                            + " silent, lost or export_only")
+                            .register(registry));
+        }
+        gauges.add(
+                ofSite("gossip.site.links", name, Site::workingLinks)
+                        .description("Link nodes of this site whose link to another site works")
+                        .register(registry));
+        gauges.add(
+                ofSite("gossip.site.imports", name, this::countImports)
+                        .description("Instances that this site imports from another site")
+                        .register(registry));
+        return gauges;
+    }
+
+    private List<Gauge> registerService(String service, DiscoveryClient client) {
+        return List.of(
+                gauge("gossip.failover.share", catalog -> share(client.getInstances(service)))
+                        .tag("gossip.service", service)
+                        .description(
+                                "Part of this application's calls that go to other sites, from 0 to"
+                                        + " 1, for each called service that can fail over")
+                        .register(registry));
+    }
+
+    /** Each instance in the load balancer's list gets an equal part of the calls. */
+    private static double share(List<ServiceInstance> instances) {
+        long remote = instances.stream().filter(ServiceInstances::isRemote).count();
+        return remote / (double) Math.max(1, instances.size());
+    }
+
+    private long countImports(Site site) {
+        Catalog catalog = node.catalog();
+        return site.services().stream()
+                .mapToLong(it -> ImportDescriptor.count(catalog.all(it)))
+                .sum();
+    }
+
+    private Gauge.Builder<GossipNode> ofSite(
+            String meter, String name, ToDoubleFunction<Site> value) {
+        return gauge(
+                        meter,
+                        catalog ->
+                                catalog.sites().stream()
+                                        .filter(site -> site.name().equals(name))
+                                        .mapToDouble(value)
+                                        .sum())
+                .tag("gossip.site", name);
+    }
+
+    private Gauge.Builder<GossipNode> gauge(String meter, ToDoubleFunction<Catalog> value) {
+        return Gauge.builder(meter, node, it -> value.applyAsDouble(it.catalog()))
+                .tag("gossip.cluster", node.config().cluster());
+    }
+}

@@ -1,0 +1,177 @@
+package io.gossipdiscovery.spring.internal.actuator;
+
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.Site;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.model.SiteLink;
+import io.gossipdiscovery.routing.Route;
+import io.gossipdiscovery.routing.Route.Reason;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * The other sites in the response of {@code /actuator/gossip}. It only counts the imports, because
+ * there may be thousands.
+ *
+ * @param home the name of this site
+ * @param others in the order of fail-over
+ * @param failOvers by service, for those whose calls leave this site now
+ */
+public record SitesDescriptor(
+        String home, List<SiteDescriptor> others, Map<String, FailOverDescriptor> failOvers) {
+
+    /**
+     * Returns null if this site has no link node.
+     *
+     * @param routes gives the route of this application for the name of a service
+     */
+    public static @Nullable SitesDescriptor of(
+            Catalog catalog, List<Member> members, Function<String, Route> routes) {
+        if (catalog.home().isEmpty()) {
+            return null;
+        }
+        Map<NodeId, String> names = new HashMap<>();
+        members.forEach(it -> names.put(it.id(), it.name()));
+        Map<String, FailOverDescriptor> failOvers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        for (String service : catalog.services()) {
+            FailOverDescriptor.of(routes.apply(service))
+                    .ifPresent(it -> failOvers.put(service, it));
+        }
+        return new SitesDescriptor(
+                catalog.home().get(),
+                catalog.sites().stream()
+                        .map(it -> SiteDescriptor.of(it, catalog, names, routes))
+                        .toList(),
+                failOvers);
+    }
+
+    /**
+     * Another site.
+     *
+     * @param since when the state began, by the clock of a link node; null if none replies
+     * @param roundTripMillis null unless the site is linked
+     * @param links the link nodes of this site that are set up for it
+     * @param problems in English for people
+     */
+    public record SiteDescriptor(
+            String name,
+            SiteLink.State state,
+            @Nullable Instant since,
+            @Nullable Long roundTripMillis,
+            List<LinkDescriptor> links,
+            int workingLinks,
+            List<ImportDescriptor> imports,
+            List<String> problems) {
+        static SiteDescriptor of(
+                Site site,
+                Catalog catalog,
+                Map<NodeId, String> names,
+                Function<String, Route> routes) {
+            return new SiteDescriptor(
+                    site.name(),
+                    site.state(),
+                    site.since().orElse(null),
+                    site.roundTrip().map(Duration::toMillis).orElse(null),
+                    site.links().stream().map(it -> LinkDescriptor.of(it, names)).toList(),
+                    site.workingLinks(),
+                    site.services().stream()
+                            .map(it -> ImportDescriptor.of(it, catalog, routes))
+                            .toList(),
+                    site.problems());
+        }
+    }
+
+    /**
+     * A link node.
+     *
+     * @param name the name of the member, or its address
+     * @param state what it says about its link; null if it does not reply
+     */
+    public record LinkDescriptor(String name, SiteLink.@Nullable State state) {
+        static LinkDescriptor of(Site.Link link, Map<NodeId, String> names) {
+            return new LinkDescriptor(
+                    names.getOrDefault(link.node(), link.node().address().toString()),
+                    link.isReplying() ? link.report().state() : null);
+        }
+    }
+
+    /**
+     * The imports of one service. An ingress counts as the instances behind it.
+     *
+     * @param name such as {@code orders--us}
+     * @param failOver whether they also serve the plain name. Then {@code leftOut} is about the
+     *     calls to that name
+     * @param leftOut how many of the instances get no calls from this application, by reason
+     */
+    public record ImportDescriptor(
+            String name,
+            boolean failOver,
+            boolean ingress,
+            long instances,
+            Map<Reason, Long> leftOut) {
+        static ImportDescriptor of(String name, Catalog catalog, Function<String, Route> routes) {
+            List<CatalogEntry> all = catalog.all(name);
+            boolean failsOver = hasKey(all, Site.FAIL_OVER);
+            Route route = routes.apply(failsOver ? Site.withoutSite(name) : name);
+            Optional<String> site = Site.siteOf(name);
+            Map<Reason, Long> leftOut = new TreeMap<>();
+            Map<CatalogEntry, Reason> reasons = failsOver ? route.remoteLeftOut() : route.leftOut();
+            // A route without fail-over has no reasons for remote instances.
+            Reason otherwise = failsOver && route.failOver().isEmpty() ? Reason.STANDBY : null;
+            for (CatalogEntry entry : failsOver ? catalog.remote(Site.withoutSite(name)) : all) {
+                if (entry.site().equals(site)) {
+                    Optional.ofNullable(reasons.getOrDefault(entry, otherwise))
+                            .ifPresent(it -> leftOut.merge(it, count(List.of(entry)), Long::sum));
+                }
+            }
+            return new ImportDescriptor(
+                    name, failsOver, hasKey(all, Site.INSTANCES), count(all), leftOut);
+        }
+
+        static long count(List<CatalogEntry> imports) {
+            return imports.stream()
+                    .map(it -> it.instance().metadata().getOrDefault(Site.INSTANCES, ""))
+                    .mapToLong(it -> it.matches("[1-9][0-9]{0,8}") ? Long.parseLong(it) : 1)
+                    .sum();
+        }
+
+        private static boolean hasKey(List<CatalogEntry> imports, String key) {
+            return imports.stream().anyMatch(it -> it.instance().metadata().containsKey(key));
+        }
+    }
+
+    /**
+     * The calls to a service that leave this site.
+     *
+     * @param text such as "2 of 6 here, 67 % of calls go to us"
+     * @param here number of instances of this site that get calls
+     * @param shares the part of the calls that each other site gets, up to 1
+     * @param lastResort whether even these instances are in doubt, for example in a silent site
+     */
+    public record FailOverDescriptor(
+            String text, int here, int needed, Map<String, Double> shares, boolean lastResort) {
+        /** Returns empty if no call leaves this site. */
+        public static Optional<FailOverDescriptor> of(Route route) {
+            return route.failOver()
+                    .map(
+                            it ->
+                                    new FailOverDescriptor(
+                                            it.text(),
+                                            it.here(),
+                                            it.needed(),
+                                            it.shares(),
+                                            route.isFallback()));
+        }
+    }
+}

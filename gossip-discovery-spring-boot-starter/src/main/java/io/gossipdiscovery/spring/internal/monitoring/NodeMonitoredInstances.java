@@ -1,0 +1,17 @@
+package io.gossipdiscovery.spring.internal.monitoring;
+
+import io.gossipdiscovery.spring.node.GossipNode;
+import io.gossipdiscovery.spring.spi.MonitoredInstances;
+
+import java.util.List;
+
+/** Gives extensions the instances from which the targets for Prometheus are made. */
+public record NodeMonitoredInstances(GossipNode node) implements MonitoredInstances {
+
+    @Override
+    public List<Entry> list() {
+        return node.running().map(MonitoredInstance::list).orElse(List.of()).stream()
+                .map(it -> new Entry(it.instance(), it.status(), it.hasCrashed()))
+                .toList();
+    }
+}

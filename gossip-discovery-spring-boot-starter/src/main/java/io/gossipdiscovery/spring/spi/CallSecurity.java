@@ -1,0 +1,24 @@
+package io.gossipdiscovery.spring.spi;
+
+import org.springframework.cloud.client.ServiceInstance;
+
+import javax.net.ssl.SSLContext;
+
+/**
+ * Secures load-balanced calls with TLS. While an application has such a bean, its load balancer
+ * chooses only instances that announce TLS. Implementations are thread-safe and do not block.
+ */
+public interface CallSecurity {
+
+    /**
+     * Returns a new context that accepts the same servers as a call to the service does. The
+     * starter uses it to confirm a failed handshake before it ejects an instance.
+     */
+    SSLContext newSslContext(String service);
+
+    /**
+     * Returns the discovered instance behind one that the load balancer has handed to an HTTP
+     * client. An instance that was not wrapped is returned as it is.
+     */
+    ServiceInstance unwrap(ServiceInstance chosen);
+}

@@ -1,0 +1,17 @@
+package io.gossipdiscovery.spring.spi;
+
+import io.gossipdiscovery.model.InstanceStatus;
+
+/**
+ * Lets an operator override the status of all instances that this application has registered. The
+ * bean exists if the application registers itself, and does nothing until it has. Thread-safe. Only
+ * this library implements this interface.
+ */
+public interface StatusOverride {
+
+    /** Announces the given status, regardless of the application's readiness and health. */
+    void overrideStatus(InstanceStatus status);
+
+    /** Lets readiness and health decide the status again. */
+    void cancelOverride();
+}

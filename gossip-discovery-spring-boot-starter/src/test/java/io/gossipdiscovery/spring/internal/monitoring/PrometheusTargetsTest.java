@@ -1,0 +1,37 @@
+package io.gossipdiscovery.spring.internal.monitoring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.spring.discovery.SingleNode;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.Map;
+
+class PrometheusTargetsTest {
+
+    @Test
+    void aHeldInstanceIsATargetOnlyIfItHasAnActuator() {
+        try (SingleNode single = new SingleNode()) {
+            Instance old =
+                    Instance.of("old", "old-1", "127.0.0.1", 8081)
+                            .withMetadata(Map.of("management.port", "8081"))
+                            .withStatus(InstanceStatus.DOWN);
+            single.node
+                    .discovery()
+                    .held()
+                    .hold(Instance.of("db", "db-1", "127.0.0.1", 5432), Holding.BESIDE);
+            single.node.discovery().held().hold(old, Holding.ELSEWHERE);
+            single.node.discovery().register(Instance.of("stock", "stock-1", "127.0.0.1", 8080));
+            single.await("stock", entries -> !entries.isEmpty());
+
+            assertThat(PrometheusTargets.of(single.node.discovery()))
+                    .extracting(it -> it.get("targets"))
+                    .containsExactly(List.of("127.0.0.1:8080"), List.of("127.0.0.1:8081"));
+        }
+    }
+}
