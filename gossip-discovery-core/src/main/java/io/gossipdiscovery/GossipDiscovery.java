@@ -101,7 +101,8 @@ public interface GossipDiscovery extends AutoCloseable {
      * batched, but a change to {@code DRAINING} is announced immediately.
      *
      * @throws IllegalArgumentException if the instances of this node are more than 256 or larger
-     *     than 64 KB
+     *     than 64 KB, if an instance runs in another site, or if other nodes would drop it because
+     *     it has a loopback, link-local or multicast address
      * @throws IllegalStateException if this node has left or is closed
      */
     void register(Instance instance);
@@ -112,7 +113,8 @@ public interface GossipDiscovery extends AutoCloseable {
      * @param removed keys of instances to remove; unknown keys are ignored
      * @param added instances to announce, as in {@link #register}
      * @throws IllegalArgumentException if the instances of this node are more than 256 or larger
-     *     than 64 KB
+     *     than 64 KB, if an instance runs in another site, or if other nodes would drop it because
+     *     it has a loopback, link-local or multicast address
      * @throws IllegalStateException if this node has left or is closed
      */
     void replace(Collection<Instance.Key> removed, Collection<Instance> added);

@@ -35,6 +35,7 @@ class ArchitectureTest {
     /** A package may use only packages further down in this list. */
     private static final List<String> LAYERS =
             List.of(
+                    "io.gossipdiscovery.spi.node",
                     "io.gossipdiscovery",
                     "io.gossipdiscovery.internal.node",
                     "io.gossipdiscovery.internal.callbacks",

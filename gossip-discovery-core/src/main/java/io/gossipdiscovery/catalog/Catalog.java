@@ -28,8 +28,9 @@ public interface Catalog {
      * HeldInstances held} ones, whatever their status. The order is the same on all nodes. Later
      * catalogs return the same list object until it changes.
      *
-     * <p>With several {@linkplain Site sites}, {@code orders--us} has the imports from the site
-     * {@code us}. The name of the {@linkplain #home own site} gives the same as the plain name.
+     * <p>With several {@linkplain Site sites}, {@code orders--us} has the instances of {@code
+     * orders} that are imported from the site {@code us}. The name of the {@linkplain #home own
+     * site} gives the same as the plain name.
      *
      * @param service the name, in any case. If it is unknown, the list is empty
      */
@@ -50,13 +51,20 @@ public interface Catalog {
 
     /**
      * Returns the instances of other sites to which a service fails over, in the order of the
-     * sites. They have the plain name of the service, and the site at the end of their id. The
-     * order within a site differs between nodes. Later catalogs return the same list object until
-     * it changes.
+     * sites. The order within a site differs between nodes. Later catalogs return the same list
+     * object until it changes.
      *
      * @param service the name, in any case. For a name with a site, the list is empty
      */
     List<CatalogEntry> remote(String service);
+
+    /**
+     * Returns all imported instances of a service, whether or not the service fails over to them.
+     * The order and the identity of the list follow the same rules as for {@link #remote}.
+     *
+     * @param service the name, in any case. For a name with a site, the list is empty
+     */
+    List<CatalogEntry> imports(String service);
 
     /** Returns the other sites in the order of fail-over. Empty if this site has no link node. */
     List<Site> sites();

@@ -7,6 +7,7 @@ import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -34,9 +35,28 @@ public record CatalogEntry(
      * @param holding where the process runs
      * @param claim grows with each change of the instance, but not if another node takes it over
      * @param isOrphan whether the node has died, left or restarted, and no other holds the instance
-     * @param site the other {@link Site} in which the instance runs; empty if it runs in this one
      */
-    public record Hold(Holding holding, long claim, boolean isOrphan, Optional<String> site) {}
+    public record Hold(Holding holding, long claim, boolean isOrphan) {
+        /**
+         * Checks the values.
+         *
+         * @throws IllegalArgumentException if the claim is negative
+         */
+        public Hold {
+            Objects.requireNonNull(holding, "holding");
+            if (claim < 0) {
+                throw new IllegalArgumentException("claim is negative: " + claim);
+            }
+        }
+    }
+
+    /** Checks that no value is null. */
+    public CatalogEntry {
+        Objects.requireNonNull(node, "node");
+        Objects.requireNonNull(status, "status");
+        Objects.requireNonNull(instance, "instance");
+        Objects.requireNonNull(hold, "hold");
+    }
 
     /** Creates the entry of a node's own instance. */
     public CatalogEntry(NodeId node, MemberStatus status, boolean isFlapping, Instance instance) {
@@ -55,7 +75,15 @@ public record CatalogEntry(
 
     /** Returns the other {@link Site} in which the instance runs; empty if it runs in this one. */
     public Optional<String> site() {
-        return hold.isPresent() ? hold.get().site() : Optional.empty();
+        return instance.site();
+    }
+
+    /**
+     * Returns the number of instances behind this entry if it is the ingress of another site, and
+     * otherwise 1.
+     */
+    public int instanceCount() {
+        return instance.remote().map(it -> Math.max(1, it.instancesBehind())).orElse(1);
     }
 
     /** Returns whether the instance's status is {@code UP}. */

@@ -28,11 +28,12 @@ import java.util.Optional;
  */
 public interface HeldInstances {
     /**
-     * Announces an instance, in place of any copy with the same service and id on any node. If the
-     * copy of another node is equal, both nodes hold it.
+     * Announces an instance, in place of any copy with the same key on any node. If the copy of
+     * another node is equal, both nodes hold it.
      *
      * @throws IllegalArgumentException if this node would hold more than 2,048 instances or 440 KB,
-     *     or if the service has the reserved name {@code links.invalid}
+     *     or if other nodes would drop the instance because it has a loopback, link-local or
+     *     multicast address
      * @throws IllegalStateException if this node has left or is closed
      */
     void hold(Instance instance, Holding holding);
@@ -45,8 +46,6 @@ public interface HeldInstances {
     /**
      * Removes an instance from the catalogs of all nodes, whichever nodes hold it. This also ends
      * an orphan that this node does not know.
-     *
-     * @throws IllegalArgumentException if no instance can have this key
      */
     void withdraw(Instance.Key key);
 
@@ -57,7 +56,7 @@ public interface HeldInstances {
 
     /**
      * Announces the state of this node's link to another {@link Site}, in place of the last one.
-     * The held instances whose service ends in that site's name then count as its imports. Call it
+     * Held instances of that site are listed only while some node has a link to it. Call this
      * before you hold the first of them, and report LINKED only after you hold all.
      *
      * @throws IllegalArgumentException if this node would have more than 64 links, or has no room
@@ -65,6 +64,6 @@ public interface HeldInstances {
      */
     void announce(SiteLink link);
 
-    /** Returns all copies of this node, sorted by service and id. */
+    /** Returns all copies of this node, sorted by service, site and id. */
     List<Instance> all();
 }

@@ -7,14 +7,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
  * Another site, as the link nodes of this site report it. Immutable.
  *
  * <p>A link node {@linkplain HeldInstances holds} the instances that it gets from there. These
- * <em>imports</em> have the name of the site after that of their service: {@code orders--us}.
+ * <em>imports</em> have this site as their {@linkplain io.gossipdiscovery.model.Instance#site
+ * site}, and callers find them under names such as {@code orders--us}.
  *
  * @param links one for each link node, sorted by node. Not empty
  * @param services the sorted names of the imported services, such as {@code orders--us}
@@ -28,64 +29,30 @@ public record Site(String name, List<Link> links, List<String> services) {
     public static final String MIN_INSTANCES = "gossip.min-instances";
 
     /**
-     * Metadata key of an import that also gets calls to the plain name of its service. If the value
-     * is {@link #UNLISTED}, {@link Catalog#services} leaves out the name with the site.
-     */
-    public static final String FAIL_OVER = "gossip.fail-over";
-
-    /** See {@link #FAIL_OVER}. */
-    public static final String UNLISTED = "only";
-
-    /**
-     * Metadata key of an import that is the ingress of a site: the number of instances behind it,
-     * or a lower number if there are many.
-     */
-    public static final String INSTANCES = "gossip.instances";
-
-    private static final String SEPARATOR = "--";
-
-    /**
      * One link node's word about the site.
      *
      * @param isReplying false if that node is suspect, or has ended in the last two minutes
      */
-    public record Link(NodeId node, boolean isReplying, SiteLink report) {}
+    public record Link(NodeId node, boolean isReplying, SiteLink report) {
+        /** Checks that no value is null. */
+        public Link {
+            Objects.requireNonNull(node, "node");
+            Objects.requireNonNull(report, "report");
+        }
+    }
 
     /**
      * Copies the lists.
      *
-     * @throws IllegalArgumentException if there is no link
+     * @throws IllegalArgumentException if there is no link, or if a link leads to another site
      */
     public Site {
-        if (links.isEmpty()) {
-            throw new IllegalArgumentException("a site needs a link");
+        if (links.isEmpty() || !links.stream().allMatch(it -> it.report.site().equals(name))) {
+            throw new IllegalArgumentException(
+                    "a site needs at least one link, and all must lead to it");
         }
         links = List.copyOf(links);
         services = List.copyOf(services);
-    }
-
-    /** Returns the name of a service in one site, such as {@code orders--us}. */
-    public static String nameIn(String service, String site) {
-        return service + SEPARATOR + site;
-    }
-
-    /**
-     * Returns the site at the end of a name in lower case: {@code us} for {@code orders--us}. Reads
-     * only the text, so the site may not exist.
-     */
-    public static Optional<String> siteOf(String service) {
-        int at = service.lastIndexOf(SEPARATOR);
-        return at < 1
-                ? Optional.empty()
-                : Optional.of(service.substring(at + SEPARATOR.length()).toLowerCase(Locale.ROOT))
-                        .filter(SiteLink::isName);
-    }
-
-    /** Returns {@code orders} for {@code orders--us}, and a name without a site as it is. */
-    public static String withoutSite(String service) {
-        return siteOf(service).isEmpty()
-                ? service
-                : service.substring(0, service.lastIndexOf(SEPARATOR));
     }
 
     /** Returns the best state that a replying link node reports, or SILENT if none replies. */

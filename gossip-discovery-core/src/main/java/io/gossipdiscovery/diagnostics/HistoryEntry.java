@@ -105,7 +105,9 @@ public record HistoryEntry(
     private static Member withFirstInstance(Member member) {
         NodeMetadata all = member.metadata().orElse(null);
         if (all == null
-                || all.labels().isEmpty() && all.instances().size() <= 1 && all.held().isEmpty()) {
+                || all.labels().isEmpty()
+                        && all.instances().size() <= 1
+                        && !all.speaksForOthers()) {
             return member;
         }
         return member.withMetadata(

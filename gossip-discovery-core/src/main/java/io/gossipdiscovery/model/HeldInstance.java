@@ -1,8 +1,7 @@
 package io.gossipdiscovery.model;
 
-import io.gossipdiscovery.internal.common.Limits;
-
 import java.util.Comparator;
+import java.util.Objects;
 
 /**
  * An instance that a node announces for another process, which is no node itself. Immutable.
@@ -13,16 +12,30 @@ import java.util.Comparator;
  *     a lower claim
  */
 public record HeldInstance(Instance instance, Holding holding, long claim, boolean isWithdrawn) {
-    /** The order of held instances in {@link NodeMetadata#held}: by service, then by id. */
+    /** The order of held instances in {@link NodeMetadata#held}: by service, site and id. */
     public static final Comparator<Instance.Key> ORDER =
-            Comparator.comparing(Instance.Key::service).thenComparing(Instance.Key::id);
+            Comparator.comparing(Instance.Key::service)
+                    .thenComparing(key -> key.site().orElse(""))
+                    .thenComparing(Instance.Key::id);
 
-    /** Returns whether this is no instance of a service, but the record of a {@link SiteLink}. */
-    public boolean isLink() {
-        return instance.service().equalsIgnoreCase(Limits.LINK_SERVICE);
+    /** The highest claim. Only a forged claim gets near it. */
+    public static final long MAX_CLAIM = 1L << 62;
+
+    /**
+     * Checks the values.
+     *
+     * @throws IllegalArgumentException if the claim is negative or above {@link #MAX_CLAIM}
+     */
+    public HeldInstance {
+        Objects.requireNonNull(instance, "instance");
+        Objects.requireNonNull(holding, "holding");
+        if (claim < 0 || claim > MAX_CLAIM) {
+            throw new IllegalArgumentException(
+                    "claim must be 0 to " + MAX_CLAIM + ", but is " + claim);
+        }
     }
 
-    /** Returns the service and id of the instance. */
+    /** Returns the key of the instance. */
     public Instance.Key key() {
         return instance.key();
     }

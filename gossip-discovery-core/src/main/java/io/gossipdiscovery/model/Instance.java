@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Predicate;
 
@@ -25,7 +26,6 @@ import java.util.function.Predicate;
  *   <li>The metadata has at most 64 entries and 4 KB, and each value at most 1 KB.
  *   <li>Service name, host and the metadata {@code scheme}, {@code management.scheme}, {@code
  *       management.address} and {@code management.port} must be valid in a URL.
- *   <li>The metadata has no name {@code cors}, and no {@code weight} above 10,000.
  * </ul>
  */
 public final class Instance {
@@ -33,12 +33,6 @@ public final class Instance {
      * Metadata key for the host of the actuator, which Spring Boot Admin prefers to {@link #host}.
      */
     public static final String MANAGEMENT_ADDRESS = "management.address";
-
-    /**
-     * Maximum value of the metadata {@code weight}. Spring's load balancer needs memory for each
-     * unit.
-     */
-    private static final int MAX_WEIGHT = 10_000;
 
     private final String service;
     private final String id;
@@ -48,6 +42,10 @@ public final class Instance {
     private final InstanceStatus status;
     private final String version;
     private final SortedMap<String, String> metadata;
+    private final @Nullable Remote remote;
+
+    /** Created when it is first needed. A race only creates an equal key twice. */
+    private @Nullable Key key;
 
     private Instance(
             String service,
@@ -57,7 +55,8 @@ public final class Instance {
             boolean secure,
             InstanceStatus status,
             String version,
-            SortedMap<String, String> metadata) {
+            SortedMap<String, String> metadata,
+            @Nullable Remote remote) {
         this.service = service;
         this.id = id;
         this.host = host;
@@ -66,6 +65,7 @@ public final class Instance {
         this.status = status;
         this.version = version;
         this.metadata = metadata;
+        this.remote = remote;
     }
 
     private static String checkService(String service) {
@@ -87,18 +87,8 @@ public final class Instance {
         return port;
     }
 
-    private SortedMap<String, String> checkMetadata(Map<String, String> entries) {
+    private static SortedMap<String, String> checkMetadata(Map<String, String> entries) {
         SortedMap<String, String> metadata = Limits.checkMetadata("metadata", entries);
-        if (isTooHeavy(metadata.getOrDefault("weight", ""))) {
-            throw new IllegalArgumentException(
-                    "the metadata weight of " + service + " is more than " + MAX_WEIGHT);
-        }
-        if (metadata.containsKey("cors")) {
-            throw new IllegalArgumentException(
-                    "the metadata of "
-                            + service
-                            + " has the name 'cors', which makes Spring Cloud Gateway fail to update the CORS rules of all routes");
-        }
         for (Map.Entry<String, String> entry : metadata.entrySet()) {
             Predicate<String> isValid =
                     switch (entry.getKey()) {
@@ -110,14 +100,6 @@ public final class Instance {
             checkUrlPart(entry.getKey(), entry.getValue(), isValid);
         }
         return metadata;
-    }
-
-    private static boolean isTooHeavy(String weight) {
-        try {
-            return !weight.isEmpty() && Integer.parseInt(weight) > MAX_WEIGHT;
-        } catch (NumberFormatException e) {
-            return false; // callers use their default weight
-        }
     }
 
     private static void checkUrlPart(String what, String text, Predicate<String> isValid) {
@@ -144,10 +126,11 @@ public final class Instance {
                 false,
                 InstanceStatus.UP,
                 "",
-                Collections.emptySortedMap());
+                Collections.emptySortedMap(),
+                null);
     }
 
-    /** Returns the name that callers use. Look-ups ignore case. */
+    /** Returns the name of the service, without a site. Look-ups ignore its case. */
     public String service() {
         return service;
     }
@@ -187,61 +170,98 @@ public final class Instance {
         return metadata;
     }
 
+    /** Returns how the instance is imported from another site, or empty if it runs in this one. */
+    public Optional<Remote> remote() {
+        return Optional.ofNullable(remote);
+    }
+
+    /** Returns the other site in which the instance runs, or empty if it runs in this one. */
+    public Optional<String> site() {
+        return remote == null ? Optional.empty() : Optional.of(remote.site());
+    }
+
+    /**
+     * Returns the name that selects this service in the instance's site: {@code orders--us} for an
+     * instance of another site, and {@code orders} for one of this site.
+     */
+    public String qualifiedService() {
+        return remote == null ? service : ServiceName.inSite(service, remote.site());
+    }
+
     /** Returns a copy with another name of the service. */
     public Instance withService(String service) {
-        return new Instance(
-                checkService(service), id, host, port, secure, status, version, metadata);
+        checkService(service);
+        checkService(new ServiceName(service, site()).toString());
+        return new Instance(service, id, host, port, secure, status, version, metadata, remote);
     }
 
     /** Returns a copy with another id. */
     public Instance withId(String id) {
         Limits.checkName("the instance id", id);
-        return new Instance(service, id, host, port, secure, status, version, metadata);
+        return new Instance(service, id, host, port, secure, status, version, metadata, remote);
     }
 
     /** Returns a copy with another host. */
     public Instance withHost(String host) {
         checkHost(service, host);
-        return new Instance(service, id, host, port, secure, status, version, metadata);
+        return new Instance(service, id, host, port, secure, status, version, metadata, remote);
     }
 
     /** Returns a copy with another port. */
     public Instance withPort(int port) {
         checkPort(port);
-        return new Instance(service, id, host, port, secure, status, version, metadata);
+        return new Instance(service, id, host, port, secure, status, version, metadata, remote);
     }
 
     /** Returns a copy that callers reach with or without TLS. */
     public Instance withSecure(boolean secure) {
-        return new Instance(service, id, host, port, secure, status, version, metadata);
+        return new Instance(service, id, host, port, secure, status, version, metadata, remote);
     }
 
     /** Returns a copy with another status. */
     public Instance withStatus(InstanceStatus status) {
         Objects.requireNonNull(status, "status");
-        return new Instance(service, id, host, port, secure, status, version, metadata);
+        return new Instance(service, id, host, port, secure, status, version, metadata, remote);
     }
 
     /** Returns a copy with another version of the application. */
     public Instance withVersion(String version) {
         Limits.checkPrintable("the version", version);
-        return new Instance(service, id, host, port, secure, status, version, metadata);
+        return new Instance(service, id, host, port, secure, status, version, metadata, remote);
     }
 
     /** Returns a copy with this metadata in place of the current one. */
     public Instance withMetadata(Map<String, String> metadata) {
         return new Instance(
-                service, id, host, port, secure, status, version, checkMetadata(metadata));
+                service, id, host, port, secure, status, version, checkMetadata(metadata), remote);
     }
 
-    /** Returns {@code service/id}, or just the id if the id starts with the service name. */
+    /**
+     * Returns a copy that runs in another site. A node can hold such an instance, but it cannot
+     * register it as its own.
+     */
+    public Instance withRemote(Remote remote) {
+        checkService(ServiceName.inSite(service, remote.site()));
+        return new Instance(service, id, host, port, secure, status, version, metadata, remote);
+    }
+
+    /**
+     * Returns a name for people, such as {@code orders/7} or {@code orders--us/7}. If the id starts
+     * with the part before the slash, the name is just the id.
+     */
     public String name() {
-        return id.startsWith(service) ? id : service + "/" + id;
+        String prefix = qualifiedService();
+        return id.startsWith(prefix) ? id : prefix + "/" + id;
     }
 
-    /** Returns the service and id, which identify the instance in the cluster. */
+    /** Returns the service, site and id, which identify the instance in the cluster. */
     public Key key() {
-        return new Key(service.toLowerCase(Locale.ROOT), id);
+        Key known = key;
+        if (known == null) {
+            known = new Key(service, site(), id);
+            key = known;
+        }
+        return known;
     }
 
     @Override
@@ -254,7 +274,8 @@ public final class Instance {
                 && service.equals(that.service)
                 && host.equals(that.host)
                 && version.equals(that.version)
-                && metadata.equals(that.metadata);
+                && metadata.equals(that.metadata)
+                && Objects.equals(remote, that.remote);
     }
 
     @Override
@@ -264,20 +285,78 @@ public final class Instance {
 
     @Override
     public String toString() {
-        return "Instance[service=%s, id=%s, host=%s, port=%s, secure=%s, status=%s, version=%s, metadata=%s]"
-                .formatted(service, id, host, port, secure, status, version, metadata);
+        return "Instance[service=%s, id=%s, host=%s, port=%s, secure=%s, status=%s, version=%s, metadata=%s, remote=%s]"
+                .formatted(service, id, host, port, secure, status, version, metadata, remote);
+    }
+
+    /**
+     * Describes an instance that runs in another site, from which a link node has imported it.
+     *
+     * @param site the name of that site
+     * @param isListed whether a name such as {@code orders--us} appears in the list of services. It
+     *     can be called in either case
+     * @param isFailover whether the instance also gets calls to the plain name of its service while
+     *     this site has too few instances
+     * @param instancesBehind 0 for an ordinary instance. For the ingress of a site, the number of
+     *     instances behind it, which is rounded down if there are many
+     */
+    public record Remote(String site, boolean isListed, boolean isFailover, int instancesBehind) {
+        /**
+         * Checks the values.
+         *
+         * @throws IllegalArgumentException if the site is {@linkplain SiteLink#isName not a valid
+         *     name}, or if the number is negative
+         */
+        public Remote {
+            SiteLink.checkName(site);
+            if (instancesBehind < 0) {
+                throw new IllegalArgumentException(
+                        "instancesBehind is negative: " + instancesBehind);
+            }
+        }
+
+        /**
+         * Returns whether this is the ingress of a site, which stands for all instances of the
+         * service there.
+         */
+        public boolean isIngress() {
+            return instancesBehind > 0;
+        }
     }
 
     /**
      * Identifies an instance in the cluster.
      *
-     * @param service the name of the service in lower case
+     * @param service the name of the service, which the constructor converts to lower case
+     * @param site the other site in which the instance runs, or empty if it runs in this one
      * @param id the id of the instance
      */
-    public record Key(String service, String id) {
+    public record Key(String service, Optional<String> site, String id) {
+        /**
+         * Checks the values, and converts the service to lower case.
+         *
+         * @throws IllegalArgumentException if no instance can have this key
+         */
+        public Key {
+            service = checkService(service).toLowerCase(Locale.ROOT);
+            if (site.isPresent()) {
+                checkService(new ServiceName(service, site).toString());
+            }
+            Limits.checkName("the instance id", id);
+        }
+
+        /**
+         * Creates the key of an instance in this site.
+         *
+         * @throws IllegalArgumentException if no instance can have this key
+         */
+        public Key(String service, String id) {
+            this(service, Optional.empty(), id);
+        }
+
         @Override
         public String toString() {
-            return service + "/" + id;
+            return new ServiceName(service, site) + "/" + id;
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.gossipdiscovery.model;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -22,6 +23,20 @@ public record Member(
         boolean isFlapping,
         boolean isUnresponsive,
         boolean isLost) {
+
+    /**
+     * Checks the values.
+     *
+     * @throws IllegalArgumentException if the incarnation is negative
+     */
+    public Member {
+        Objects.requireNonNull(id, "id");
+        Objects.requireNonNull(status, "status");
+        Objects.requireNonNull(metadata, "metadata");
+        if (incarnation < 0) {
+            throw new IllegalArgumentException("incarnation is negative: " + incarnation);
+        }
+    }
 
     /**
      * Creates a member with no record of repeated failures. If it is SUSPECT, it is unresponsive.
@@ -59,6 +74,13 @@ public record Member(
     /** Returns the instances that the member holds for other processes, and its withdrawals. */
     public List<HeldInstance> held() {
         return metadata.isPresent() ? metadata.get().held() : List.of();
+    }
+
+    /**
+     * Returns what the member says about its links to other sites. Empty unless it is a link node.
+     */
+    public List<SiteLink> links() {
+        return metadata.isPresent() ? metadata.get().links() : List.of();
     }
 
     /** Returns whether this member is live and has metadata, so the catalog lists its services. */

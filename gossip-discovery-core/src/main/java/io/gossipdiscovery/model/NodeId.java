@@ -3,6 +3,7 @@ package io.gossipdiscovery.model;
 import org.jspecify.annotations.Nullable;
 
 import java.time.Instant;
+import java.util.Objects;
 
 /**
  * Identifies one run of a node. A restarted node has a new id. Immutable.
@@ -24,6 +25,7 @@ public record NodeId(Address address, long generation) implements Comparable<Nod
      * @throws IllegalArgumentException if the generation is not 1 to {@link #MAX_GENERATION}
      */
     public NodeId {
+        Objects.requireNonNull(address, "address");
         if (generation < 1 || generation > MAX_GENERATION) {
             throw new IllegalArgumentException(
                     "generation must be 1 to " + MAX_GENERATION + ", but is " + generation);

@@ -15,12 +15,14 @@ import java.util.TreeMap;
  * @param labels facts about the node, such as {@link #REGION}
  * @param instances its own instances, in the order of their registration
  * @param held the instances that the node holds for other processes, in {@link HeldInstance#ORDER}
+ * @param links the state of the node's links to other sites, sorted by the name of the other site
  */
 public record NodeMetadata(
         long version,
         SortedMap<String, String> labels,
         List<Instance> instances,
-        List<HeldInstance> held) {
+        List<HeldInstance> held,
+        List<SiteLink> links) {
     /** Label for the region or data centre. */
     public static final String REGION = "region";
 
@@ -31,8 +33,8 @@ public record NodeMetadata(
      * Creates metadata with copies of the labels and instances.
      *
      * @throws IllegalArgumentException if the version is below 1, if there are more than 256
-     *     instances, or if the labels exceed the size limits for the metadata of an {@link
-     *     Instance}
+     *     instances or 64 links, or if the labels exceed the size limits for the metadata of an
+     *     {@link Instance}
      */
     public NodeMetadata {
         if (version < 1) {
@@ -42,11 +44,13 @@ public record NodeMetadata(
         Limits.check("a node", instances.size(), "instances", Limits.INSTANCES);
         instances = List.copyOf(instances);
         held = List.copyOf(held);
+        Limits.check("a node", links.size(), "links", Limits.LINKS);
+        links = List.copyOf(links);
     }
 
-    /** Creates the metadata of a node that holds no instances for others. */
+    /** Creates the metadata of a node that holds no instances for others and has no links. */
     public NodeMetadata(long version, SortedMap<String, String> labels, List<Instance> instances) {
-        this(version, labels, instances, List.of());
+        this(version, labels, instances, List.of(), List.of());
     }
 
     /** Creates a node's initial metadata, with the given labels and no instances. */
@@ -56,6 +60,11 @@ public record NodeMetadata(
 
     /** Returns a copy with the given instances and an incremented version. */
     public NodeMetadata next(List<Instance> instances) {
-        return new NodeMetadata(version + 1, labels, instances, held);
+        return new NodeMetadata(version + 1, labels, instances, held, links);
+    }
+
+    /** Returns whether the node holds instances for other processes or has links to other sites. */
+    public boolean speaksForOthers() {
+        return !held.isEmpty() || !links.isEmpty();
     }
 }

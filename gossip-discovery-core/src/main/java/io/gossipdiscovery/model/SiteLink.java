@@ -34,6 +34,8 @@ public record SiteLink(
 
     private static final int MAX_NAME_CHARS = 32;
     private static final int MAX_PROBLEM_CHARS = 200;
+    private static final Instant LATEST = Instant.ofEpochMilli(Long.MAX_VALUE);
+    private static final Duration MAX_ROUND_TRIP = Duration.ofDays(1);
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9]*(-[a-z0-9]+)*");
 
     /** The state of a link, best first. */
@@ -54,7 +56,8 @@ public record SiteLink(
      * Checks the values, and escapes the invisible characters of the problem.
      *
      * @throws IllegalArgumentException if a name is {@linkplain #isName no name of a site}, if both
-     *     are equal, or if the order or the round trip is negative
+     *     are equal, if the order is negative, if the time is before 1970, or if the round trip is
+     *     negative or longer than a day
      */
     public SiteLink {
         if (!isName(home) || !isName(site) || home.equals(site)) {
@@ -64,7 +67,12 @@ public record SiteLink(
             throw new IllegalArgumentException("the order or the round trip of a link is negative");
         }
         Objects.requireNonNull(state, "state");
-        Objects.requireNonNull(since, "since");
+        if (since.isBefore(Instant.EPOCH)
+                || since.isAfter(LATEST)
+                || roundTrip.compareTo(MAX_ROUND_TRIP) > 0) {
+            throw new IllegalArgumentException(
+                    "the time or the round trip of a link is out of range");
+        }
         problem = Printable.escape(problem);
         if (problem.codePointCount(0, problem.length()) > MAX_PROBLEM_CHARS) {
             int end = problem.offsetByCodePoints(0, MAX_PROBLEM_CHARS - 3);
@@ -78,5 +86,12 @@ public record SiteLink(
      */
     public static boolean isName(String text) {
         return text.length() <= MAX_NAME_CHARS && NAME.matcher(text).matches();
+    }
+
+    static void checkName(String site) {
+        if (!isName(site)) {
+            throw new IllegalArgumentException(
+                    "'" + Printable.of(site) + "' is not a valid name for a site");
+        }
     }
 }

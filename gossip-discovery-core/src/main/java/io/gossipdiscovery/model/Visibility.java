@@ -7,6 +7,18 @@ package io.gossipdiscovery.model;
  * @param members number of other live nodes
  */
 public record Visibility(int seen, int members) {
+    /**
+     * Checks the values.
+     *
+     * @throws IllegalArgumentException if a number is negative
+     */
+    public Visibility {
+        if (seen < 0 || members < 0) {
+            throw new IllegalArgumentException(
+                    "a number of nodes is negative: " + seen + " of " + members);
+        }
+    }
+
     /** Returns whether at least this fraction (0 to 1) of the peers confirmed the metadata. */
     public boolean reaches(double fraction) {
         // The tolerance absorbs floating-point rounding errors in the product.

@@ -121,10 +121,12 @@ public final class Balancer {
      * Takes note of the new instances of a service. Call it before each choice; it is cheap while
      * nothing changes. Without it, no instance warms up, and a new process inherits the record of
      * the one that had its address. The instances of the first update are not new.
+     *
+     * @param service the name without a site, as in a {@link Target}
      */
     public void update(Catalog catalog, String service, long nowNanos) {
         service(service.toLowerCase(Locale.ROOT), nowNanos)
-                .update(catalog.all(service), catalog.remote(service), nowNanos);
+                .update(catalog.all(service), catalog.imports(service), nowNanos);
     }
 
     /**

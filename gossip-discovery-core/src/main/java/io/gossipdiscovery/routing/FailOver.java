@@ -50,7 +50,7 @@ public record FailOver(int here, int needed, Map<String, Double> shares) {
 
     /** Returns the number of instances that a service needs, from the word of its local ones. */
     static int needed(List<CatalogEntry> local) {
-        return local.stream().mapToInt(it -> number(it, Site.MIN_INSTANCES)).max().orElse(1);
+        return local.stream().mapToInt(FailOver::minInstances).max().orElse(1);
     }
 
     /**
@@ -64,7 +64,7 @@ public record FailOver(int here, int needed, Map<String, Double> shares) {
             if (entry.site().equals(equals.get(0).site())) {
                 called.add(entry);
             } else if (equals.get(0).site().isEmpty()) {
-                int places = Math.min(number(entry, Site.INSTANCES), needed - called.size());
+                int places = Math.min(entry.instanceCount(), needed - called.size());
                 for (int place = 1; place <= places; place++) {
                     called.add(place == 1 ? entry : copy(entry, place));
                 }
@@ -75,9 +75,7 @@ public record FailOver(int here, int needed, Map<String, Double> shares) {
 
     /** An ingress stands in for several instances, so a list has it several times. */
     private static CatalogEntry copy(CatalogEntry ingress, int place) {
-        Instance instance =
-                ingress.instance()
-                        .withId(Site.nameIn("ingress-" + place, ingress.site().orElseThrow()));
+        Instance instance = ingress.instance().withId("ingress-" + place);
         return new CatalogEntry(ingress.node(), ingress.status(), false, instance, ingress.hold());
     }
 
@@ -92,9 +90,12 @@ public record FailOver(int here, int needed, Map<String, Double> shares) {
                 : Optional.of(new FailOver(here, needed, shares));
     }
 
-    /** Returns a number of the metadata, or 1 if it is missing or invalid. */
-    private static int number(CatalogEntry entry, String key) {
-        String text = entry.instance().metadata().get(key);
+    /**
+     * Returns how many instances an entry says that its service needs, or 1 if it is missing or
+     * invalid.
+     */
+    private static int minInstances(CatalogEntry entry) {
+        String text = entry.instance().metadata().get(Site.MIN_INSTANCES);
         return text != null && text.matches("[1-9][0-9]{0,8}")
                 ? Math.min(MAX_NEEDED, Integer.parseInt(text))
                 : 1;

@@ -229,11 +229,14 @@ class FailOverTest {
 
     @Test
     void anotherSiteCannotDrawCallsByItsMetadata() {
-        var greedy =
-                Map.of(Site.FAIL_OVER, "true", Site.MIN_INSTANCES, "500", Site.INSTANCES, "500");
+        var greedy = Map.of(Site.MIN_INSTANCES, "500");
         eu.hold(
                 LINK_NODE,
-                List.of(imports("us", 1).get(0).withMetadata(greedy)),
+                List.of(
+                        imports("us", 1)
+                                .get(0)
+                                .withMetadata(greedy)
+                                .withRemote(new Instance.Remote("us", true, true, 500))),
                 link("us", LINKED));
         eu.run(LOCAL_NODE, local(1));
 
@@ -259,14 +262,12 @@ class FailOverTest {
     @ValueSource(ints = {1, 2, 3, 4, 5})
     void aDistantSiteGetsItsShareAlthoughItIsSlow(int here) {
         Instance ingress =
-                imports("us", 1)
-                        .get(0)
-                        .withMetadata(Map.of(Site.FAIL_OVER, "true", Site.INSTANCES, "9"));
+                imports("us", 1).get(0).withRemote(new Instance.Remote("us", true, true, 9));
         for (List<Instance> there : List.of(imports("us", 9), List.of(ingress))) {
             eu.hold(LINK_NODE, there, link("us", LINKED));
             runOfSix(here);
             assertThat(route().instances())
-                    .extracting(Instance::id)
+                    .extracting(Instance::key)
                     .hasSize(6)
                     .doesNotHaveDuplicates();
 

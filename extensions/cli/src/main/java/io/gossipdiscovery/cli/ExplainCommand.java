@@ -13,6 +13,7 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.spi.node.ClientView;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -80,10 +81,12 @@ final class ExplainCommand extends ClusterCommand {
 
     private static Answer explain(Catalog catalog, CatalogEntry held) {
         Instance instance = held.instance();
-        String called = ServicesCommand.called(View.route(catalog, instance.service()), held);
+        boolean isFailover = instance.remote().filter(Instance.Remote::isFailover).isPresent();
+        String name = isFailover ? instance.service() : instance.qualifiedService();
+        String called = ServicesCommand.called(View.route(catalog, name), held);
         Table table = new Table("instance", "address", "status", "holder", "called");
         table.add(
-                instance.id(),
+                ClientView.of(name, instance).id(),
                 View.address(instance),
                 View.status(held),
                 held.node().address().toString(),

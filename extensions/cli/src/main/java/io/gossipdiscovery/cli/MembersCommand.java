@@ -58,9 +58,7 @@ final class MembersCommand extends ClusterCommand {
                         .toList();
         long held =
                 member.held().stream()
-                        .filter(it -> !it.isWithdrawn() && !it.isLink())
-                        .map(it -> Site.siteOf(it.instance().service()))
-                        .filter(site -> site.filter(linked::contains).isEmpty())
+                        .filter(it -> !it.isWithdrawn() && it.instance().site().isEmpty())
                         .count();
         if (held > 0 && member.status().isLive()) {
             names.add("(holds " + held + ")");

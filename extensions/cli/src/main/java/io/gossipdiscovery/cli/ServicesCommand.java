@@ -11,6 +11,7 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.routing.Router;
+import io.gossipdiscovery.spi.node.ClientView;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -98,13 +99,14 @@ final class ServicesCommand extends ClusterCommand {
             List<CatalogEntry> entries = new ArrayList<>(catalog.all(service));
             entries.addAll(withRemote ? catalog.remote(service) : List.of());
             for (CatalogEntry it : entries) {
-                add(table, it.instance(), where(it), View.status(it), called(route, it));
+                add(table, service, it.instance(), where(it), View.status(it), called(route, it));
             }
             if (View.isDown(catalog, service)) {
                 for (EndedInstance it :
                         past.ofService(service).stream().limit(MAX_ENDED).toList()) {
                     add(
                             table,
+                            service,
                             it.instance(),
                             it.node().address().toString(),
                             Past.status(it),
@@ -116,17 +118,24 @@ final class ServicesCommand extends ClusterCommand {
     }
 
     private static String where(CatalogEntry entry) {
-        String behind = View.count(entry) > 1 ? ", ingress of at least " + View.count(entry) : "";
+        String behind =
+                entry.instanceCount() > 1 ? ", ingress of at least " + entry.instanceCount() : "";
         return entry.site()
                 .map(site -> "site " + site + behind)
                 .orElse((entry.isHeld() ? "held by " : "") + entry.node().address());
     }
 
     private static void add(
-            Table table, Instance instance, String where, String status, String called) {
+            Table table,
+            String service,
+            Instance instance,
+            String where,
+            String status,
+            String called) {
+        ClientView view = ClientView.of(service, instance);
         table.add(
-                instance.service(),
-                instance.id(),
+                view.service(),
+                view.id(),
                 View.address(instance),
                 status,
                 instance.version(),

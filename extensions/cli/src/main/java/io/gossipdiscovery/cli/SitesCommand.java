@@ -1,11 +1,11 @@
 package io.gossipdiscovery.cli;
 
 import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.cli.internal.Cluster;
 import io.gossipdiscovery.cli.internal.Table;
 import io.gossipdiscovery.cli.internal.View;
-import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.SiteLink;
 
 import picocli.CommandLine.Command;
@@ -54,7 +54,7 @@ final class SitesCommand extends ClusterCommand {
     private static String withoutLinks(View view) {
         List<String> ended =
                 view.members().stream()
-                        .filter(member -> member.held().stream().anyMatch(HeldInstance::isLink))
+                        .filter(member -> !member.links().isEmpty())
                         .map(member -> member.id().address().toString())
                         .toList();
         return "No node of this cluster has a link to another site."
@@ -73,7 +73,7 @@ final class SitesCommand extends ClusterCommand {
             long instances =
                     site.services().stream()
                             .flatMap(service -> catalog.all(service).stream())
-                            .mapToLong(View::count)
+                            .mapToLong(CatalogEntry::instanceCount)
                             .sum();
             table.add(
                     site.name(),
@@ -112,7 +112,7 @@ final class SitesCommand extends ClusterCommand {
     private static Map<String, Double> shares(Catalog catalog, Site site) {
         Map<String, Double> shares = new LinkedHashMap<>();
         for (String imported : site.services()) {
-            String service = Site.withoutSite(imported);
+            String service = catalog.all(imported).get(0).instance().service();
             View.route(catalog, service)
                     .failOver()
                     .map(it -> it.shares().get(site.name()))

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.cli;
 
+import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.cli.internal.Cluster;
 import io.gossipdiscovery.cli.internal.Past;
 import io.gossipdiscovery.cli.internal.View;
@@ -156,7 +157,7 @@ final class WaitCommand extends ClusterCommand {
                 ? 0
                 : route.entries().stream()
                         .filter(it -> version.isEmpty() || version.equals(it.instance().version()))
-                        .mapToLong(View::count)
+                        .mapToLong(CatalogEntry::instanceCount)
                         .sum();
     }
 }

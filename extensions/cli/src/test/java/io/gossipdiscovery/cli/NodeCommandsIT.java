@@ -6,9 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.bridge.sites.LinkConfig;
-import io.gossipdiscovery.bridge.sites.Links;
-import io.gossipdiscovery.bridge.sites.SitesConfig;
+import io.gossipdiscovery.bridge.internal.LinkNode;
+import io.gossipdiscovery.bridge.internal.link.SiteSettings;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.Instance;
@@ -30,7 +29,6 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -133,14 +131,21 @@ class NodeCommandsIT {
                         + port
                         + " --link us --export db --link-key-file "
                         + key);
-        LinkConfig link =
-                LinkConfig.of("eu", key)
-                        .withUrls(List.of(URI.create("http://127.0.0.1:" + port)))
-                        .withImport(List.of("db"));
+        Map<String, String> link =
+                Map.of(
+                        "site",
+                        "eu",
+                        "key-file",
+                        key.toString(),
+                        "url",
+                        "http://127.0.0.1:" + port,
+                        "import",
+                        "db");
 
         try (TestCluster other = new TestCluster(KEY)) {
             GossipDiscovery us = other.start("cart", "");
-            Links links = Links.start(us, SitesConfig.of("us").withLink(link));
+            LinkNode links =
+                    LinkNode.start(us, SiteSettings.parse(Map.of("name", "us"), List.of(link)));
             try (links) {
                 await(() -> us.route("db--eu").instances().size() == 1);
             }

@@ -34,9 +34,9 @@ class SitesCommandTest {
         link = cluster.start("edge", "");
         announce(State.CONNECTING, "");
         for (int i = 1; i <= 3; i++) {
-            hold("orders--us", "orders-" + i, i, Map.of(Site.FAIL_OVER, Site.UNLISTED));
+            hold("orders", "orders-" + i, i, new Instance.Remote("us", false, true, 0));
         }
-        hold("ledger--us", "ingress", 4, Map.of(Site.INSTANCES, "5"));
+        hold("ledger", "ingress", 4, new Instance.Remote("us", true, false, 5));
         announce(State.LINKED, "");
     }
 
@@ -120,8 +120,8 @@ class SitesCommandTest {
         return new View(orders.self().address(), orders.members()).facts();
     }
 
-    private void hold(String service, String id, int host, Map<String, String> metadata) {
-        Instance instance = Instance.of(service, id, "10.9.0." + host, 80).withMetadata(metadata);
+    private void hold(String service, String id, int host, Instance.Remote remote) {
+        Instance instance = Instance.of(service, id, "10.9.0." + host, 80).withRemote(remote);
         link.held().hold(instance, Holding.ELSEWHERE);
     }
 

@@ -102,13 +102,8 @@ class GossipChannelsTest {
             node.held()
                     .hold(
                             instance(far, server(far))
-                                    .withService("orders--us")
-                                    .withMetadata(
-                                            Map.of(
-                                                    "scheme",
-                                                    "grpc",
-                                                    Site.FAIL_OVER,
-                                                    Site.UNLISTED)),
+                                    .withMetadata(Map.of("scheme", "grpc"))
+                                    .withRemote(new Instance.Remote("us", false, true, 0)),
                             Holding.ELSEWHERE);
         }
         ManagedChannel channel = build(orders());
@@ -131,8 +126,7 @@ class GossipChannelsTest {
         node.held().withdraw(node.held().all().get(1).key());
         node.held()
                 .hold(
-                        ingress.withMetadata(
-                                Map.of("scheme", "grpc", Site.FAIL_OVER, "", Site.INSTANCES, "9")),
+                        ingress.withRemote(new Instance.Remote("us", true, true, 9)),
                         Holding.ELSEWHERE);
         await().until(() -> node.route("orders").toString().contains("ingress"));
         awaitTurns(channel, "a", "x");

@@ -21,17 +21,11 @@ import java.util.function.ToIntFunction;
  * clock, and is not thread-safe. The methods that change it return whether they did.
  */
 public final class Claims {
-    /** The highest claim that the wire format allows. Only a forged claim gets near it. */
-    private static final long MAX_CLAIM = 1L << 62;
-
     private final ToIntFunction<HeldInstance> size;
     private final SortedMap<Instance.Key, HeldInstance> byKey = new TreeMap<>(HeldInstance.ORDER);
 
     /** When each withdrawal was made, oldest first. */
     private final Map<Instance.Key, Long> withdrawnNanos = new LinkedHashMap<>();
-
-    /** Number of records of links. They do not count as instances. */
-    private int links;
 
     private int heldBytes;
     private int withdrawnBytes;
@@ -71,18 +65,13 @@ public final class Claims {
             return false;
         }
         boolean isReplaced = mine != null && !mine.isWithdrawn();
-        int count = byKey.size() - withdrawnNanos.size() - links;
+        int count = byKey.size() - withdrawnNanos.size();
         int added = isReplaced ? 0 : 1;
         int bytes =
                 heldBytes
                         + size.applyAsInt(next)
                         - (mine != null && isReplaced ? size.applyAsInt(mine) : 0);
-        if (next.isLink()) {
-            Limits.check("the list of links", links + added, "entries", Limits.LINKS);
-        } else {
-            Limits.check(
-                    "the list of held instances", count + added, "entries", Limits.HELD_INSTANCES);
-        }
+        Limits.check("the list of held instances", count + added, "entries", Limits.HELD_INSTANCES);
         Limits.check(
                 "the list of held instances",
                 bytes,
@@ -91,7 +80,6 @@ public final class Claims {
         remove(instance.key());
         byKey.put(instance.key(), next);
         heldBytes = bytes;
-        links += next.isLink() ? 1 : 0;
         dropOldestWithdrawals();
         return true;
     }
@@ -106,7 +94,7 @@ public final class Claims {
     }
 
     private static long above(long claim) {
-        return Math.min(MAX_CLAIM, claim + 1);
+        return Math.min(HeldInstance.MAX_CLAIM, claim + 1);
     }
 
     /** Drops the node's copy. A withdrawal stays. */
@@ -124,6 +112,10 @@ public final class Claims {
         }
         if (best == null) {
             Instance unknown = Instance.of(key.service(), key.id(), "unknown", 0);
+            if (key.site().isPresent()) {
+                unknown =
+                        unknown.withRemote(new Instance.Remote(key.site().get(), false, false, 0));
+            }
             best = new HeldInstance(unknown, Holding.ELSEWHERE, 0, false);
         }
         if (best.isWithdrawn()) {
@@ -185,7 +177,6 @@ public final class Claims {
             withdrawnBytes -= size.applyAsInt(old);
         } else {
             heldBytes -= size.applyAsInt(old);
-            links -= old.isLink() ? 1 : 0;
         }
         return true;
     }

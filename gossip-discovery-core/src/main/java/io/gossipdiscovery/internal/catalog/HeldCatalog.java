@@ -1,12 +1,14 @@
 package io.gossipdiscovery.internal.catalog;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.model.NodeMetadata;
 
 import org.jspecify.annotations.Nullable;
 
@@ -18,17 +20,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * The instances that members hold for others, with one entry for each key. Immutable.
+ * The instances that members hold for others, with one entry for each key, and the links of members
+ * to other sites. Immutable.
  *
  * <p>Of the copies of live members, the highest claim wins. An orphan counts only until a live
- * member has a copy or a withdrawal with its key.
+ * member has a copy or a withdrawal with its key. The links of a node that has ended stay for as
+ * long as its orphans.
  */
 final class HeldCatalog {
-    static final HeldCatalog EMPTY = new HeldCatalog(Map.of(), List.of(), 0, null);
+    static final HeldCatalog EMPTY = new HeldCatalog(Map.of(), List.of(), List.of(), 0, null);
 
     /** The better copy first. */
     private static final Comparator<Copy> RANK =
@@ -38,7 +42,7 @@ final class HeldCatalog {
                     .thenComparing(Copy::status)
                     .thenComparing(copy -> copy.holder);
 
-    /** The live members that hold instances. */
+    /** The live members that hold instances or have links. */
     private final Map<NodeId, Member> holders;
 
     /** The copies of each key, best first. */
@@ -46,7 +50,12 @@ final class HeldCatalog {
 
     private final List<Copy> orphans = new ArrayList<>();
 
-    /** Entries by the name of the service in lower case, sorted by id. No list is empty. */
+    private final List<EndedLink> endedLinks;
+
+    /**
+     * The entries of this site by the name of the service in lower case, sorted by id. No list is
+     * empty.
+     */
     private final Map<String, List<CatalogEntry>> entries = new HashMap<>();
 
     private final long seed;
@@ -73,11 +82,17 @@ final class HeldCatalog {
         }
 
         CatalogEntry entry() {
-            var hold =
-                    new CatalogEntry.Hold(
-                            held.holding(), held.claim(), end != null, Optional.empty());
+            var hold = new CatalogEntry.Hold(held.holding(), held.claim(), end != null);
             return new CatalogEntry(
                     holder, status(), isBeside() && isFlapping, held.instance(), Optional.of(hold));
+        }
+    }
+
+    /** The last state of a link whose node has died, left or restarted. */
+    private record EndedLink(Site.Link link, MemberCatalog.HolderEnd end) {
+        boolean isReplacedBy(Site.Link other) {
+            return other.node().address().equals(link.node().address())
+                    && other.report().site().equals(link.report().site());
         }
     }
 
@@ -85,6 +100,7 @@ final class HeldCatalog {
     private HeldCatalog(
             Map<NodeId, Member> holders,
             List<Copy> possibleOrphans,
+            List<EndedLink> possiblyEnded,
             long seed,
             @Nullable HeldCatalog earlier) {
         this.holders = holders;
@@ -100,24 +116,44 @@ final class HeldCatalog {
         orphans.forEach(this::add);
         orphans.removeIf(it -> it.held.isWithdrawn());
 
-        Map<String, Map<String, CatalogEntry>> byId = new HashMap<>();
-        copies.forEach(
-                (key, all) -> {
-                    all.sort(RANK);
-                    if (!all.get(0).held.isWithdrawn()) {
-                        byId.computeIfAbsent(key.service(), any -> new TreeMap<>())
-                                .put(key.id(), all.get(0).entry());
-                    } else {
-                        orphans.removeAll(all);
-                    }
-                });
-        byId.forEach(
-                (service, sorted) -> {
-                    List<CatalogEntry> list = List.copyOf(sorted.values());
-                    List<CatalogEntry> old = earlier == null ? null : earlier.entries.get(service);
-                    entries.put(service, old != null && list.equals(old) ? old : list);
-                });
-        sites = new SiteCatalog(entries, seed, earlier == null ? null : earlier.sites);
+        List<CatalogEntry> listed = new ArrayList<>();
+        for (List<Copy> all : copies.values()) {
+            all.sort(RANK);
+            if (all.get(0).held.isWithdrawn()) {
+                orphans.removeAll(all);
+            } else {
+                listed.add(all.get(0).entry());
+            }
+        }
+        listed.sort(Comparator.comparing(it -> it.instance().key(), HeldInstance.ORDER));
+        listed.stream()
+                .filter(it -> it.site().isEmpty())
+                .collect(Collectors.groupingBy(it -> it.instance().key().service()))
+                .forEach(
+                        (service, list) ->
+                                entries.put(
+                                        service,
+                                        SiteCatalog.reuse(
+                                                list,
+                                                earlier == null
+                                                        ? null
+                                                        : earlier.entries.get(service))));
+
+        List<Site.Link> links = new ArrayList<>();
+        holders.values().forEach(it -> links.addAll(linksOf(it, !it.isUnresponsive())));
+        endedLinks =
+                possiblyEnded.stream()
+                        .filter(it -> links.stream().noneMatch(it::isReplacedBy))
+                        .toList();
+        endedLinks.forEach(it -> links.add(it.link));
+        listed.removeIf(it -> it.site().isEmpty());
+        sites = new SiteCatalog(links, listed, seed, earlier == null ? null : earlier.sites);
+    }
+
+    private static List<Site.Link> linksOf(Member member, boolean isReplying) {
+        return member.links().stream()
+                .map(it -> new Site.Link(member.id(), isReplying, it))
+                .toList();
     }
 
     private void add(Copy copy) {
@@ -139,37 +175,49 @@ final class HeldCatalog {
         Map<NodeId, Member> next = new HashMap<>(holders);
         old.forEach(member -> next.remove(member.id()));
         List<Member> visible = changed.stream().filter(Member::isVisible).toList();
-        visible.stream().filter(it -> !it.held().isEmpty()).forEach(it -> next.put(it.id(), it));
+        visible.stream().filter(HeldCatalog::isHolder).forEach(it -> next.put(it.id(), it));
 
         Set<NodeId> speaking = visible.stream().map(Member::id).collect(Collectors.toSet());
         List<Copy> nextOrphans = new ArrayList<>(orphans);
         nextOrphans.removeIf(orphan -> speaking.contains(orphan.holder));
+        List<EndedLink> nextEnded = new ArrayList<>(endedLinks);
+        nextEnded.removeIf(ended -> speaking.contains(ended.link.node()));
         for (Member it : holders.values()) {
             if (!next.containsKey(it.id()) && !speaking.contains(it.id())) {
                 MemberCatalog.HolderEnd end = new MemberCatalog.HolderEnd();
                 it.held()
                         .forEach(
                                 held -> nextOrphans.add(new Copy(it.id(), true, false, held, end)));
+                linksOf(it, false).forEach(link -> nextEnded.add(new EndedLink(link, end)));
             }
         }
-        return new HeldCatalog(next, nextOrphans, nextSeed, this);
+        return new HeldCatalog(next, nextOrphans, nextEnded, nextSeed, this);
+    }
+
+    private static boolean isHolder(Member member) {
+        return member.metadata().filter(NodeMetadata::speaksForOthers).isPresent();
     }
 
     private boolean concerns(Member member) {
         return member.isVisible()
-                && (!member.held().isEmpty()
-                        || orphans.stream().anyMatch(it -> it.holder.equals(member.id())));
+                && (isHolder(member)
+                        || orphans.stream().anyMatch(it -> it.holder.equals(member.id()))
+                        || endedLinks.stream().anyMatch(it -> it.link.node().equals(member.id())));
     }
 
     HeldCatalog withoutOrphans(MemberCatalog.HolderEnd end) {
         List<Copy> rest = orphans.stream().filter(orphan -> orphan.end != end).toList();
-        return rest.size() == orphans.size() ? this : new HeldCatalog(holders, rest, seed, this);
+        List<EndedLink> links = endedLinks.stream().filter(it -> it.end != end).toList();
+        return rest.size() == orphans.size() && links.size() == endedLinks.size()
+                ? this
+                : new HeldCatalog(holders, rest, links, seed, this);
     }
 
-    /** Returns the ends of the nodes that have left orphans. */
+    /** Returns the ends of the nodes that have left orphans or links. */
     List<MemberCatalog.HolderEnd> ends() {
-        return orphans.stream()
-                .flatMap(it -> Optional.ofNullable(it.end).stream())
+        return Stream.concat(
+                        orphans.stream().flatMap(it -> Stream.ofNullable(it.end)),
+                        endedLinks.stream().map(EndedLink::end))
                 .distinct()
                 .toList();
     }
@@ -177,16 +225,14 @@ final class HeldCatalog {
     /** Returns the entries of this site whose keys another catalog does not list. */
     List<CatalogEntry> missingIn(HeldCatalog other) {
         List<CatalogEntry> missing = new ArrayList<>();
-        entries()
-                .forEach(
-                        (service, list) -> {
-                            if (list != other.entries().get(service)
-                                    && !sites.isImported(service)) {
-                                list.stream()
-                                        .filter(it -> !other.lists(it.instance().key()))
-                                        .forEach(missing::add);
-                            }
-                        });
+        entries.forEach(
+                (service, list) -> {
+                    if (list != other.entries.get(service)) {
+                        list.stream()
+                                .filter(it -> !other.lists(it.instance().key()))
+                                .forEach(missing::add);
+                    }
+                });
         return missing;
     }
 
@@ -196,7 +242,7 @@ final class HeldCatalog {
     }
 
     Map<String, List<CatalogEntry>> entries() {
-        return sites.held();
+        return entries;
     }
 
     SiteCatalog sites() {

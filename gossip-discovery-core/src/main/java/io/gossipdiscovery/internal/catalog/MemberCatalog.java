@@ -25,6 +25,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /**
  * The catalog of a list of members. Immutable.
@@ -90,18 +92,23 @@ public final class MemberCatalog implements Catalog {
 
     @Override
     public List<CatalogEntry> all(String service) {
-        return findHere(live, service);
+        List<CatalogEntry> imported = find(held.sites().byQualifiedName, service);
+        return imported.isEmpty() ? findHere(live, service) : imported;
     }
 
     @Override
     public List<CatalogEntry> lost(String service) {
-        return lost.isEmpty() ? List.of() : findHere(lost, service);
+        return findHere(lost, service);
     }
 
     @Override
     public List<CatalogEntry> remote(String service) {
-        Map<String, List<CatalogEntry>> remote = held.sites().remote();
-        return remote.isEmpty() ? List.of() : find(remote, service);
+        return find(held.sites().failover, service);
+    }
+
+    @Override
+    public List<CatalogEntry> imports(String service) {
+        return find(held.sites().byService, service);
     }
 
     @Override
@@ -236,16 +243,13 @@ public final class MemberCatalog implements Catalog {
             return this;
         }
         Map<String, List<CatalogEntry>> nextLive = merge(nextOwn, nextHeld);
-        Map<String, List<CatalogEntry>> both = new HashMap<>(nextHeld.sites().remote());
-        both.putAll(nextLost);
-        both.putAll(nextLive);
-        both.keySet().removeIf(nextHeld.sites()::isUnlisted);
-        List<String> names =
-                both.values().stream()
-                        .map(entries -> entries.get(0).instance().service())
-                        .sorted(String.CASE_INSENSITIVE_ORDER)
-                        .toList();
-        return new MemberCatalog(version + 1, nextOwn, nextHeld, nextLive, nextLost, names);
+        SortedSet<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        for (var byService : List.of(nextLive, nextLost, nextHeld.sites().failover)) {
+            byService.values().forEach(entries -> names.add(entries.get(0).instance().service()));
+        }
+        names.addAll(nextHeld.sites().listedNames());
+        return new MemberCatalog(
+                version + 1, nextOwn, nextHeld, nextLive, nextLost, List.copyOf(names));
     }
 
     private Map<String, List<CatalogEntry>> merge(
@@ -323,6 +327,9 @@ public final class MemberCatalog implements Catalog {
     }
 
     private static List<CatalogEntry> find(Map<String, List<CatalogEntry>> byKey, String service) {
+        if (byKey.isEmpty()) {
+            return List.of();
+        }
         List<CatalogEntry> exact = byKey.get(service); // most callers use lower case
         return exact != null ? exact : byKey.getOrDefault(key(service), List.of());
     }

@@ -28,7 +28,7 @@ public final class Limits {
     /** Maximum number of service instances that one node can register. */
     public static final int INSTANCES = 256;
 
-    /** Maximum size of a node's labels and own instances together, in bytes. */
+    /** Maximum size of a node's labels, own instances and links together, in bytes. */
     public static final int OWN_BYTES = 64 * 1024;
 
     /** Maximum number of instances that one node can hold for others, and of its withdrawals. */
@@ -36,9 +36,6 @@ public final class Limits {
 
     /** Maximum number of other sites to which one node has links. */
     public static final int LINKS = 64;
-
-    /** The service whose held instances are records of links. No host has this name (RFC 6761). */
-    public static final String LINK_SERVICE = "links.invalid";
 
     /** Size of a node's held instances at which it takes no further one, in bytes. */
     public static final int FULL_HELD_BYTES = 440 * 1024;
@@ -90,11 +87,16 @@ public final class Limits {
     }
 
     private static String checkText(String what, String text, int maxBytes) {
-        check(what, utf8Length(text), "bytes", maxBytes);
+        byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
+        check(what, utf8.length, "bytes", maxBytes);
         for (int i = 0; i < text.length(); i++) {
             if (Character.isISOControl(text.charAt(i))) {
                 throw new IllegalArgumentException(what + " contains a control character");
             }
+        }
+        // UTF-8 cannot encode half of a surrogate pair, so other nodes would receive another text.
+        if (!text.equals(new String(utf8, StandardCharsets.UTF_8))) {
+            throw new IllegalArgumentException(what + " is not valid Unicode");
         }
         return text;
     }

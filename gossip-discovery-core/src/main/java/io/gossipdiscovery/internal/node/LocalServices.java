@@ -2,8 +2,8 @@ package io.gossipdiscovery.internal.node;
 
 import io.gossipdiscovery.catalog.HeldInstances;
 import io.gossipdiscovery.internal.catalog.Claims;
-import io.gossipdiscovery.internal.catalog.LinkRecords;
 import io.gossipdiscovery.internal.engine.Supervisor;
+import io.gossipdiscovery.internal.swim.membership.HostRule;
 import io.gossipdiscovery.internal.swim.message.MetadataCodec;
 import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.Holding;
@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -30,10 +31,14 @@ public final class LocalServices {
     private final BooleanSupplier isActive;
     private final AtomicBoolean isPublishing = new AtomicBoolean();
 
+    private final NodeState view;
     private final Held held;
 
     /** The node's own instances, in the order of their registration. */
     private volatile Map<Instance.Key, Instance> byKey = Map.of();
+
+    /** The state of the node's links, sorted by the name of the other site. */
+    private volatile List<SiteLink> links = List.of();
 
     /**
      * Creates the registry of the service instances that this node offers.
@@ -46,7 +51,8 @@ public final class LocalServices {
             BooleanSupplier isActive,
             NodeState view,
             ScheduledExecutorService background) {
-        this.held = new Held(view, background);
+        this.view = view;
+        this.held = new Held(background);
         this.labels = labels;
         this.supervisor = supervisor;
         this.isActive = isActive;
@@ -64,12 +70,24 @@ public final class LocalServices {
      * Removes some instances and adds others. An added instance replaces the one with the same key.
      * If this method throws an exception, nothing changes.
      *
-     * @throws IllegalArgumentException if the instances would be too many or too large
+     * @throws IllegalArgumentException if the instances would be too many or too large, or if other
+     *     nodes would drop one
      * @throws IllegalStateException if this node has left or is closed
      */
     public void replace(Collection<Instance.Key> removed, Collection<Instance> added) {
         checkActive();
+        for (Instance instance : added) {
+            if (instance.remote().isPresent()) {
+                throw new IllegalArgumentException(
+                        instance.name() + " runs in another site, so this node can only hold it");
+            }
+            checkHosts(instance);
+        }
         update(removed, added);
+    }
+
+    private void checkHosts(Instance instance) {
+        HostRule.at(view.self().address()).check(instance);
     }
 
     private void checkActive() {
@@ -102,11 +120,25 @@ public final class LocalServices {
         if (List.copyOf(next.values()).equals(instances())) {
             return false;
         }
-        MetadataCodec.encode(
-                new NodeMetadata(1, labels, List.copyOf(next.values()))); // checks limits
+        checkLimits(List.copyOf(next.values()), links);
         byKey = next;
         publish();
         return true;
+    }
+
+    private synchronized void setLink(SiteLink link) {
+        SortedMap<String, SiteLink> bySite = new TreeMap<>();
+        links.forEach(it -> bySite.put(it.site(), it));
+        if (!link.equals(bySite.put(link.site(), link))) {
+            List<SiteLink> next = List.copyOf(bySite.values());
+            checkLimits(instances(), next);
+            links = next;
+            publish();
+        }
+    }
+
+    private void checkLimits(List<Instance> instances, List<SiteLink> links) {
+        MetadataCodec.encode(new NodeMetadata(1, labels, instances, List.of(), links));
     }
 
     /** Announces the instances. Changes in quick succession are sent together. */
@@ -120,7 +152,10 @@ public final class LocalServices {
                     supervisor.command(
                             (swim, now) -> {
                                 isPublishing.set(false);
-                                swim.setInstances(now, instances(), held.announced());
+                                // The links are read first, so that a link is never LINKED before
+                                // its imports are announced.
+                                List<SiteLink> linksNow = links;
+                                swim.setInstances(now, instances(), held.announced(), linksNow);
                             });
         } finally {
             if (!isQueued) {
@@ -140,45 +175,35 @@ public final class LocalServices {
         /** Old withdrawals are dropped at this interval, so that many of them make one change. */
         private static final long EXPIRY_SECONDS = 10;
 
-        private final NodeState view;
         private final ScheduledExecutorService background;
         private final Claims claims = new Claims(MetadataCodec::size);
         private boolean isWatching;
         private boolean isExpiring;
 
-        Held(NodeState view, ScheduledExecutorService background) {
-            this.view = view;
+        Held(ScheduledExecutorService background) {
             this.background = background;
         }
 
         @Override
         public synchronized void hold(Instance instance, Holding holding) {
             checkActive();
-            checkNotReserved(instance.key());
+            checkHosts(instance);
             publishIf(claims.hold(instance, holding, view.currentCatalog(), view.self()));
         }
 
         @Override
-        public synchronized void announce(SiteLink link) {
+        public void announce(SiteLink link) {
             checkActive();
-            Instance record = LinkRecords.write(link, view.self().address());
-            publishIf(claims.hold(record, Holding.BESIDE, view.currentCatalog(), view.self()));
-        }
-
-        private static void checkNotReserved(Instance.Key key) {
-            if (LinkRecords.isRecord(key)) {
-                throw new IllegalArgumentException("the name " + key.service() + " is reserved");
-            }
+            setLink(link);
         }
 
         @Override
         public synchronized void release(Instance.Key key) {
-            publishIf(!LinkRecords.isRecord(key) && claims.release(key));
+            publishIf(claims.release(key));
         }
 
         @Override
         public synchronized void withdraw(Instance.Key key) {
-            checkNotReserved(key);
             publishIf(claims.withdraw(key, view.currentCatalog(), view.self(), System.nanoTime()));
             expireLater();
         }
@@ -191,7 +216,7 @@ public final class LocalServices {
         @Override
         public List<Instance> all() {
             return announced().stream()
-                    .filter(it -> !it.isWithdrawn() && !it.isLink())
+                    .filter(it -> !it.isWithdrawn())
                     .map(HeldInstance::instance)
                     .toList();
         }

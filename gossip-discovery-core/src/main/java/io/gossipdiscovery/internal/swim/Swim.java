@@ -27,6 +27,7 @@ import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.model.SiteLink;
 
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -209,22 +210,28 @@ public final class Swim {
     }
 
     /**
-     * Replaces the instances that this node serves. It then holds none for others.
+     * Replaces the instances that this node serves. It then holds none for others, and has no
+     * links.
      *
      * @throws IllegalArgumentException if they are too many or too large; nothing changes then
      */
     public void setInstances(long nowNanos, List<Instance> instances) {
-        setInstances(nowNanos, instances, List.of());
+        setInstances(nowNanos, instances, List.of(), List.of());
     }
 
     /**
-     * Replaces the instances that this node serves, and those that it holds for others.
+     * Replaces the instances that this node serves, those that it holds for others, and its links
+     * to other sites.
      *
      * @param held in {@link HeldInstance#ORDER}. The caller keeps them within their limits
      */
-    public void setInstances(long nowNanos, List<Instance> instances, List<HeldInstance> held) {
+    public void setInstances(
+            long nowNanos,
+            List<Instance> instances,
+            List<HeldInstance> held,
+            List<SiteLink> links) {
         setTime(nowNanos);
-        membership.localMember().setInstances(instances, held);
+        membership.localMember().setInstances(instances, held, links);
         applyMemberChanges();
     }
 

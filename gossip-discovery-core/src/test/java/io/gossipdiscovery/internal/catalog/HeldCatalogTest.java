@@ -256,7 +256,8 @@ class HeldCatalogTest {
         List<Instance> own = Collections.nCopies(63, large);
 
         byte[] content =
-                MetadataCodec.encode(new NodeMetadata(1, new TreeMap<>(), own, claims.announced()));
+                MetadataCodec.encode(
+                        new NodeMetadata(1, new TreeMap<>(), own, claims.announced(), List.of()));
 
         assertThat(content.length).isGreaterThan(Limits.NODE_METADATA_BYTES - 3000);
         assertThat(MetadataCodec.decode(1, content, reason -> {}).held())
@@ -296,7 +297,7 @@ class HeldCatalogTest {
     }
 
     private static Member holder(NodeId id, HeldInstance... held) {
-        var metadata = new NodeMetadata(1, new TreeMap<>(), List.of(), List.of(held));
+        var metadata = new NodeMetadata(1, new TreeMap<>(), List.of(), List.of(held), List.of());
         return new Member(id, MemberStatus.ALIVE, 1, Optional.of(metadata));
     }
 

@@ -52,19 +52,43 @@ class HeldInstancesTest {
     }
 
     @Test
-    void otherNodesLearnALinkAndNoHeldInstanceCanForgeOrRemoveIt() {
+    void otherNodesLearnALink() {
         SiteLink link = Sites.link("us", SiteLink.State.LINKED);
         holder.held().announce(link);
         Await.until("the site is known", () -> !other.catalog().sites().isEmpty());
         assertThat(other.catalog().sites().get(0).links())
                 .containsExactly(new Site.Link(holder.self(), true, link));
         assertThat(holder.held().all()).isEmpty();
+    }
 
-        Instance forged =
-                LinkRecords.write(link, holder.self().address()).withService("Links.Invalid");
+    @Test
+    void aKeyInUpperCaseWithdrawsTheInstanceAndLaterChangesStillSpread() {
+        holder.held().hold(DB.withService("DB"), Holding.ELSEWHERE);
+        awaitListed(other, "db", "db-1");
+
+        holder.held().withdraw(new Instance.Key("DB", "db-1"));
+        awaitListed(other, "db");
+
+        holder.register(DB.withService("cart"));
+        awaitListed(other, "cart", "db-1");
+    }
+
+    @Test
+    void aNodeRefusesAnInstanceThatAllOthersWouldDrop() {
+        Instance cloudMetadata = DB.withHost("169.254.169.254");
+        Instance imported = DB.withRemote(new Instance.Remote("us", true, false, 0));
+
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> other.held().hold(forged, Holding.ELSEWHERE));
-        assertThatIllegalArgumentException().isThrownBy(() -> other.held().withdraw(forged.key()));
+                .isThrownBy(() -> holder.held().hold(cloudMetadata, Holding.ELSEWHERE))
+                .withMessageContaining("link-local");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> holder.register(cloudMetadata))
+                .withMessageContaining("link-local");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> holder.register(imported))
+                .withMessageContaining("another site");
+        assertThat(holder.held().all()).isEmpty();
+        assertThat(holder.registered()).isEmpty();
     }
 
     @Test

@@ -6,29 +6,21 @@ import static io.gossipdiscovery.model.SiteLink.State.LINKED;
 import static io.gossipdiscovery.model.SiteLink.State.SILENT;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.Site;
-import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.internal.swim.TestNode;
-import io.gossipdiscovery.internal.swim.message.MetadataCodec;
-import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
-import io.gossipdiscovery.model.SiteLink;
 
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 import java.time.Duration;
-import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 class SiteCatalogTest {
@@ -38,7 +30,7 @@ class SiteCatalogTest {
     private final Sites eu = new Sites(1);
 
     @Test
-    void sitesAreListedInTheirOrderAndTheirRecordsAreNoService() {
+    void sitesAreListedInTheirOrder() {
         eu.hold(2, imports("us", 1), link("ap", SILENT), link("us", LINKED));
 
         assertThat(eu.catalog().home()).contains("eu");
@@ -51,13 +43,19 @@ class SiteCatalogTest {
 
     @Test
     void aNameThatIsImportedOnlyForFailOverCanBeCalledButIsNotListed() {
-        Instance only = imports("us", 1).get(0).withMetadata(Map.of(Site.FAIL_OVER, Site.UNLISTED));
-        Instance ledger = Instance.of("ledger--us", "ledger-1", "us-9", 8080);
+        Instance only =
+                imports("us", 1).get(0).withRemote(new Instance.Remote("us", false, true, 0));
+        Instance ledger =
+                Instance.of("ledger", "ledger-1", "us-9", 8080)
+                        .withRemote(new Instance.Remote("us", true, false, 0));
         eu.hold(2, List.of(only, ledger), link("us", LINKED));
 
         assertThat(eu.catalog().services()).containsExactly("ledger--us", "orders");
         assertThat(eu.catalog().all("ORDERS--US")).hasSize(1);
         assertThat(eu.catalog().remote("ledger")).isEmpty();
+        assertThat(eu.catalog().imports("ledger"))
+                .map(CatalogEntry::instance)
+                .containsExactly(ledger);
     }
 
     @Test
@@ -134,11 +132,69 @@ class SiteCatalogTest {
     }
 
     @Test
-    void aHeldNameWithTwoHyphensIsNoImportWithoutSuchASite() {
+    void anImportIsNotListedWithoutALinkToItsSite() {
         eu.hold(2, imports("ap", 1), link("us", LINKED));
 
-        assertThat(eu.catalog().all("orders--ap").get(0).site()).isEmpty();
+        assertThat(eu.catalog().all("orders--ap")).isEmpty();
         assertThat(eu.catalog().remote("orders")).isEmpty();
+        assertThat(eu.catalog().services()).isEmpty();
+    }
+
+    @Test
+    void aLocalNameWithTwoHyphensIsNoImportAndHidesNone() {
+        eu.run(3, LOCAL.withService("my--orders"), LOCAL.withService("orders--us"));
+        eu.hold(2, imports("us", 1), link("us", LINKED));
+
+        assertThat(eu.catalog().all("my--orders"))
+                .map(CatalogEntry::site)
+                .containsExactly(Optional.empty());
+        assertThat(eu.catalog().all("orders--us"))
+                .map(CatalogEntry::instance)
+                .isEqualTo(imports("us", 1));
+    }
+
+    @Test
+    void sitesMayUseTheSameIds() {
+        eu.run(3, LOCAL);
+        eu.hold(
+                2,
+                List.of(imports("ap", 1).get(0), imports("us", 1).get(0)),
+                link("us", LINKED),
+                link("ap", LINKED));
+
+        assertThat(eu.catalog().all("orders"))
+                .map(it -> it.instance().name())
+                .containsExactly("orders-1");
+        assertThat(eu.catalog().remote("orders"))
+                .map(it -> it.instance().name())
+                .containsExactly("orders--us/orders-1", "orders--ap/orders-1");
+    }
+
+    @Test
+    void aRestartedLinkNodeReplacesTheLinkOfItsPredecessor() {
+        eu.hold(2, List.of(), link("us", LINKED), link("ap", LINKED));
+        NodeId restarted = TestNode.nodeId(2, 2);
+        var metadata =
+                new NodeMetadata(
+                        1, new TreeMap<>(), List.of(), List.of(), List.of(link("us", SILENT)));
+        var before = new Member(NODE, MemberStatus.ALIVE, 1, Optional.empty());
+
+        MemberCatalog later =
+                eu.catalog()
+                        .next(
+                                List.of(before),
+                                List.of(
+                                        new Member(
+                                                restarted,
+                                                MemberStatus.ALIVE,
+                                                1,
+                                                Optional.of(metadata))));
+
+        assertThat(later.sites())
+                .flatMap(Site::links)
+                .containsExactly(
+                        new Site.Link(restarted, true, link("us", SILENT)),
+                        new Site.Link(NODE, false, link("ap", LINKED)));
     }
 
     @Test
@@ -151,86 +207,6 @@ class SiteCatalogTest {
 
         assertThat(eu.catalog().remote("orders")).isSameAs(before.remote("orders"));
         assertThat(eu.catalog().all("orders--us")).isSameAs(before.all("orders--us"));
-    }
-
-    @Test
-    void oddNamesOfAnotherSiteDoNoHarm() {
-        Instance longId = imports("us", 1).get(0).withId("x".repeat(Limits.NAME_BYTES));
-        eu.hold(2, List.of(longId, longId.withService("a---us")), link("us", LINKED));
-
-        assertThat(eu.catalog().remote("orders").get(0).instance().id()).endsWith("--us");
-        assertThat(eu.catalog().remote("a-")).isEmpty();
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "site,eu",
-        "site,U S",
-        "home,''",
-        "order,-1",
-        "order,x",
-        "since,1e9",
-        "rtt,99999999999"
-    })
-    void anInvalidRecordIsIgnored(String key, String value) {
-        eu.hold(2, List.of(recordWith(key, value)));
-
-        assertThat(eu.catalog().sites()).isEmpty();
-        assertThat(eu.catalog().services()).isEmpty();
-    }
-
-    @Test
-    void aStateOfALaterVersionCountsAsSilent() {
-        eu.hold(2, List.of(recordWith("state", "PAUSED")));
-
-        assertThat(us().state()).isEqualTo(SILENT);
-    }
-
-    @Test
-    void anyProblemFitsARecord() {
-        for (String piece : List.of("\n", "\ud83d\ude00", "\ud83d")) {
-            var link =
-                    new SiteLink(
-                            "eu",
-                            "us",
-                            0,
-                            SILENT,
-                            Instant.EPOCH,
-                            Duration.ZERO,
-                            piece.repeat(5000));
-
-            assertThat(LinkRecords.read(LinkRecords.write(link, NODE.address()))).contains(link);
-        }
-    }
-
-    @Test
-    void linksDoNotTakeThePlacesOfImports() {
-        Claims claims = new Claims(MetadataCodec::size);
-        for (int i = 0; i < SiteLink.MAX_LINKS; i++) {
-            hold(claims, LinkRecords.write(link("site" + i, LINKED), NODE.address()));
-        }
-        imports("us", Limits.HELD_INSTANCES).forEach(it -> hold(claims, it));
-        hold(claims, LinkRecords.write(link("site0", SILENT), NODE.address()));
-
-        assertThatIllegalArgumentException()
-                .isThrownBy(
-                        () -> hold(claims, LinkRecords.write(link("us", LINKED), NODE.address())))
-                .withMessageContaining("limit of 64");
-        byte[] bytes =
-                MetadataCodec.encode(
-                        new NodeMetadata(1, new TreeMap<>(), List.of(), claims.announced()));
-        assertThat(MetadataCodec.decode(1, bytes, reason -> {}).held()).hasSize(2048 + 64);
-    }
-
-    private static void hold(Claims claims, Instance instance) {
-        claims.hold(instance, Holding.ELSEWHERE, MemberCatalog.EMPTY, NODE);
-    }
-
-    private static Instance recordWith(String key, String value) {
-        Instance record = LinkRecords.write(link("us", LINKED), NODE.address());
-        Map<String, String> values = new HashMap<>(record.metadata());
-        values.put(key, value);
-        return record.withMetadata(values);
     }
 
     private Site us() {

@@ -1,6 +1,5 @@
 package io.gossipdiscovery.internal.catalog;
 
-import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.internal.swim.TestNode;
 import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.Holding;
@@ -44,23 +43,19 @@ public final class Sites {
     /** Returns instances of orders in another site, to which the service fails over. */
     public static List<Instance> imports(String site, int count) {
         return IntStream.rangeClosed(1, count)
-                .mapToObj(i -> Instance.of("orders--" + site, "orders-" + i, site + "-" + i, 8080))
-                .map(it -> it.withMetadata(Map.of(Site.FAIL_OVER, "true")))
+                .mapToObj(i -> Instance.of("orders", "orders-" + i, site + "-" + i, 8080))
+                .map(it -> it.withRemote(new Instance.Remote(site, true, true, 0)))
                 .toList();
     }
 
     public void run(int node, Instance... instances) {
-        set(node, List.of(instances), List.of());
+        set(node, List.of(instances), List.of(), List.of());
     }
 
     public void hold(int node, List<Instance> imports, SiteLink... links) {
         List<HeldInstance> held = new ArrayList<>();
         imports.forEach(it -> held.add(new HeldInstance(it, Holding.ELSEWHERE, 1, false)));
-        for (SiteLink link : links) {
-            Instance record = LinkRecords.write(link, TestNode.nodeId(node, 1).address());
-            held.add(new HeldInstance(record, Holding.BESIDE, 1, false));
-        }
-        set(node, List.of(), held);
+        set(node, List.of(), held, List.of(links));
     }
 
     public void setStatus(int node, MemberStatus status) {
@@ -68,8 +63,8 @@ public final class Sites {
         set(new Member(member.id(), status, 1, member.metadata()));
     }
 
-    private void set(int node, List<Instance> own, List<HeldInstance> held) {
-        var metadata = new NodeMetadata(1, new TreeMap<>(), own, held);
+    private void set(int node, List<Instance> own, List<HeldInstance> held, List<SiteLink> links) {
+        var metadata = new NodeMetadata(1, new TreeMap<>(), own, held, links);
         set(new Member(TestNode.nodeId(node, 1), MemberStatus.ALIVE, 1, Optional.of(metadata)));
     }
 

@@ -79,8 +79,6 @@ class AnnouncedInstancesTest {
         "scheme, forward",
         "scheme, LB",
         "scheme, file",
-        "cors, *",
-        "weight, 2000000000",
         "management.scheme, http://10.0.0.9/#",
         "management.port, 80/admin",
         "management.port, 65536",
@@ -111,6 +109,8 @@ class AnnouncedInstancesTest {
                 "::1",
                 "0:0:0:0:0:0:0:1",
                 "::",
+                "224.0.0.1",
+                "ff02::1",
                 "fe80::1",
                 "FEBF::1",
                 "::ffff:127.0.0.1",
@@ -211,7 +211,9 @@ class AnnouncedInstancesTest {
 
     private static byte[] instance(String service, String id, String host, String... metadata) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        writeTexts(out, service, id, host);
+        writeTexts(out, service, id);
+        out.write(0); // it runs in this site
+        writeTexts(out, host);
         out.writeBytes(new byte[] {0, 80, 0, 0, 0}); // port 80, no TLS, UP, no version
         out.write(metadata.length / 2);
         writeTexts(out, metadata);

@@ -1,8 +1,8 @@
 package io.gossipdiscovery.spring.discovery;
 
-import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.spi.node.ClientView;
+import io.gossipdiscovery.spring.internal.discovery.SpringMetadata;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
@@ -29,35 +29,36 @@ public final class GossipServiceInstance implements ServiceInstance {
      * Metadata key for the other site in which an instance runs. The zone of such an instance ends
      * in the site, as in {@code a--us}. An {@link InstanceFilter} sees neither.
      */
-    public static final String SITE = "gossip.site";
+    public static final String SITE = ClientView.SITE;
 
     private final Instance instance;
+    private final String serviceId;
+    private final String instanceId;
     private final String host;
     private final URI uri;
     private final Map<String, String> metadata;
 
-    /** Wraps an instance for use by Spring Cloud. */
+    /** Wraps an instance with the names that its node has announced. */
     public GossipServiceInstance(Instance instance) {
-        this(instance, metadata(instance));
+        this(instance, new ClientView(instance.service(), instance.id(), instance.metadata()));
     }
 
-    /** Wraps an instance of the catalog, which may run in {@linkplain #SITE another site}. */
-    public static GossipServiceInstance of(CatalogEntry entry) {
-        if (entry.site().isEmpty()) {
-            return new GossipServiceInstance(entry.instance());
-        }
-        String site = entry.site().get();
-        Map<String, String> metadata = new TreeMap<>(metadata(entry.instance()));
-        metadata.put(SITE, site);
-        metadata.computeIfPresent("zone", (key, zone) -> Site.nameIn(zone, site));
-        return new GossipServiceInstance(entry.instance(), Collections.unmodifiableMap(metadata));
+    /**
+     * Wraps an instance that a caller has found under a name. If it runs in {@linkplain #SITE
+     * another site}, the site is part of its service id for a name such as {@code orders--us}, and
+     * part of its instance id for the plain name.
+     */
+    public static GossipServiceInstance of(String askedName, Instance instance) {
+        return new GossipServiceInstance(instance, ClientView.of(askedName, instance));
     }
 
-    private GossipServiceInstance(Instance instance, Map<String, String> metadata) {
+    private GossipServiceInstance(Instance instance, ClientView view) {
         this.instance = instance;
+        this.serviceId = view.service();
+        this.instanceId = view.id();
         this.host =
                 instance.host().indexOf(':') >= 0 ? "[" + instance.host() + "]" : instance.host();
-        this.metadata = metadata;
+        this.metadata = withVersion(SpringMetadata.harmless(view.metadata()), instance.version());
         String scheme = scheme(metadata.getOrDefault(SCHEME, "http"), instance.secure());
         String port = instance.port() > 0 ? ":" + instance.port() : "";
         this.uri = URI.create(scheme + "://" + host + port);
@@ -70,12 +71,12 @@ public final class GossipServiceInstance implements ServiceInstance {
 
     @Override
     public String getInstanceId() {
-        return instance.id();
+        return instanceId;
     }
 
     @Override
     public String getServiceId() {
-        return instance.service();
+        return serviceId;
     }
 
     /** Returns the host as in a URI: an IPv6 address is in brackets. */
@@ -121,6 +122,7 @@ public final class GossipServiceInstance implements ServiceInstance {
         return other == this
                 || other instanceof GossipServiceInstance that
                         && instance.key().equals(that.instance.key())
+                        && instanceId.equals(that.instanceId)
                         && uri.equals(that.uri)
                         && metadata.equals(that.metadata);
     }
@@ -141,12 +143,12 @@ public final class GossipServiceInstance implements ServiceInstance {
         return isSecure && isPlain ? announced.toLowerCase(Locale.ROOT) + "s" : announced;
     }
 
-    private static Map<String, String> metadata(Instance instance) {
-        if (instance.version().isEmpty()) {
-            return instance.metadata();
+    private static Map<String, String> withVersion(Map<String, String> announced, String version) {
+        if (version.isEmpty()) {
+            return announced;
         }
-        Map<String, String> metadata = new TreeMap<>(instance.metadata());
-        metadata.putIfAbsent(VERSION, instance.version());
+        Map<String, String> metadata = new TreeMap<>(announced);
+        metadata.putIfAbsent(VERSION, version);
         return Collections.unmodifiableMap(metadata);
     }
 }

@@ -2,6 +2,7 @@ package io.gossipdiscovery.spring.registration;
 
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
+import io.gossipdiscovery.spring.internal.discovery.SpringMetadata;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.serviceregistry.Registration;
@@ -22,10 +23,16 @@ public final class GossipRegistration implements Registration {
     /**
      * Creates a registration, for example for a gRPC server of this process.
      *
-     * @throws IllegalArgumentException if the host is invalid in a URI
+     * @throws IllegalArgumentException if the metadata has the name {@code cors}, which Spring
+     *     Cloud Gateway misreads, or a {@code weight} above 10,000
      */
     public GossipRegistration(Instance instance) {
-        current = new GossipServiceInstance(instance);
+        current = checked(instance);
+    }
+
+    private static GossipServiceInstance checked(Instance instance) {
+        SpringMetadata.check(instance.metadata());
+        return new GossipServiceInstance(instance);
     }
 
     /** Returns the instance with the status set by the application, not one set by an operator. */
@@ -40,7 +47,7 @@ public final class GossipRegistration implements Registration {
 
     /** Does the same as {@link #update}, without losing a change that another thread makes. */
     public synchronized void change(UnaryOperator<Instance> change) {
-        current = new GossipServiceInstance(change.apply(current.instance()));
+        current = checked(change.apply(current.instance()));
     }
 
     /**

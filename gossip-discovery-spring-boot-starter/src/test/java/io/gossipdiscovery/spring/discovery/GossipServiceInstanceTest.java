@@ -30,6 +30,15 @@ class GossipServiceInstanceTest {
     }
 
     @Test
+    void anInstanceWithMetadataThatHarmsSpringIsCalledWithoutIt() {
+        Instance announced =
+                CART.withMetadata(Map.of("cors", "*", "weight", "2000000000", "zone", "a"));
+
+        assertThat(new GossipServiceInstance(announced).getMetadata())
+                .isEqualTo(Map.of("weight", "10000", "zone", "a"));
+    }
+
+    @Test
     void metadataIsNeverNull() {
         assertThat(new GossipServiceInstance(CART).getMetadata()).isEmpty();
     }

@@ -190,11 +190,11 @@ final class Cluster implements AutoCloseable {
     }
 
     /** Lets the member of an instance hold the imports of a service such as {@code orders--us}. */
-    void imports(String id, String name, int count, Map<String, String> metadata) {
+    void imports(String id, String service, int count, Instance.Remote remote) {
         for (int i = 1; i <= count; i++) {
             String host = "10.9.%d.%d".formatted(i / 250, i % 250 + 1);
-            Instance instance = Instance.of(name, Site.withoutSite(name) + "-" + i, host, 8080);
-            hold(id, instance.withMetadata(metadata), Holding.ELSEWHERE);
+            Instance instance = Instance.of(service, service + "-" + i, host, 8080);
+            hold(id, instance.withRemote(remote), Holding.ELSEWHERE);
         }
     }
 

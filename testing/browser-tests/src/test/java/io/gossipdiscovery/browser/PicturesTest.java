@@ -1,6 +1,6 @@
 package io.gossipdiscovery.browser;
 
-import io.gossipdiscovery.catalog.Site;
+import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.SiteLink;
 
@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 
 /** Makes the pictures of the documentation from a running cluster, see CONTRIBUTING.md. */
 @RequiresChromium
@@ -106,9 +105,9 @@ class PicturesTest {
         for (String edge : List.of("edge-1", "edge-2")) {
             cluster.link(edge, "us", SiteLink.State.LINKED, "");
             cluster.link(edge, "ap", SiteLink.State.SILENT, "ap uses another key");
-            cluster.imports(edge, "ledger--us", 3, Map.of());
-            cluster.imports(edge, "orders--us", 8, Map.of(Site.FAIL_OVER, Site.UNLISTED));
-            cluster.imports(edge, "orders--ap", 4, Map.of(Site.FAIL_OVER, Site.UNLISTED));
+            cluster.imports(edge, "ledger", 3, new Instance.Remote("us", true, false, 0));
+            cluster.imports(edge, "orders", 8, new Instance.Remote("us", false, true, 0));
+            cluster.imports(edge, "orders", 4, new Instance.Remote("ap", false, true, 0));
         }
         browser.open(cluster.url("/actuator/gossip"));
 

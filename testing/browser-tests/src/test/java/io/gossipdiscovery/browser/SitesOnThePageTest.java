@@ -2,13 +2,11 @@ package io.gossipdiscovery.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.catalog.Site;
+import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink.State;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-
-import java.util.Map;
 
 /** The page of an application that is no link node shows the other sites. */
 @RequiresChromium
@@ -33,8 +31,8 @@ class SitesOnThePageTest {
         browser.await("main:not(:has(#sites))", "3 services are up. 5 instances can be called.");
 
         cluster.link("edge-1", "us", State.LINKED, "");
-        cluster.imports("edge-1", "orders--us", 6, Map.of(Site.FAIL_OVER, Site.UNLISTED));
-        cluster.imports("edge-1", "ledger--us", 2042, Map.of());
+        cluster.imports("edge-1", "orders", 6, new Instance.Remote("us", false, true, 0));
+        cluster.imports("edge-1", "ledger", 2042, new Instance.Remote("us", true, false, 0));
         browser.await(".sites", "2 services, 2,048 instances");
         browser.await(".sites", "round trip 82 ms. Link node: edge-1.Only one link node works.");
         browser.await(".sites", "orders--us 6 instances for fail-over: all on standby.");

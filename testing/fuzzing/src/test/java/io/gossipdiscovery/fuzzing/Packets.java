@@ -16,8 +16,10 @@ import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
+import io.gossipdiscovery.model.SiteLink;
 
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.BitSet;
 import java.util.Collections;
@@ -119,7 +121,19 @@ final class Packets {
                 new HeldInstance(
                         Instance.of("db", "1", "10.0.0.3", 5432), Holding.BESIDE, 1, false);
         return new NodeMetadata(
-                1, new TreeMap<>(Map.of("zone", "a")), List.of(instance), List.of(held));
+                1,
+                new TreeMap<>(Map.of("zone", "a")),
+                List.of(instance),
+                List.of(held),
+                List.of(
+                        new SiteLink(
+                                "eu",
+                                "us",
+                                0,
+                                SiteLink.State.LINKED,
+                                Instant.EPOCH,
+                                Duration.ZERO,
+                                "")));
     }
 
     static byte[] write(NodeId sender, long targetGeneration, Message message, List<Rumor> rumors) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
@@ -19,7 +18,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /** Each client and both gateways reach another site before the catalog knows of a failure. */
@@ -57,8 +55,8 @@ class FailOverTest {
                                     ""));
             node.held()
                     .hold(
-                            Instance.of(Callers.SERVICE + "--us", "far", "127.0.0.1", far.port())
-                                    .withMetadata(Map.of(Site.FAIL_OVER, Site.UNLISTED)),
+                            Instance.of(Callers.SERVICE, "far", "127.0.0.1", far.port())
+                                    .withRemote(new Instance.Remote("us", false, true, 0)),
                             Holding.ELSEWHERE);
 
             use(node, near.refusingPort());

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.catalog.HeldInstances;
-import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
@@ -38,7 +37,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /** Spring Cloud Gateway creates a route for each service that the discovery client finds. */
@@ -91,10 +89,12 @@ class GatewayTest {
                             Instant.EPOCH,
                             Duration.ZERO,
                             ""));
-            Instance ledger = Instance.of("ledger--us", "far", "127.0.0.1", far.port());
+            Instance ledger =
+                    Instance.of("ledger", "far", "127.0.0.1", far.port())
+                            .withRemote(new Instance.Remote("us", true, false, 0));
             link.hold(
-                    ledger.withService("orders--us")
-                            .withMetadata(Map.of(Site.FAIL_OVER, Site.UNLISTED)),
+                    ledger.withService("orders")
+                            .withRemote(new Instance.Remote("us", false, true, 0)),
                     Holding.ELSEWHERE);
             link.hold(ledger, Holding.ELSEWHERE);
             await().atMost(LIMIT).until(() -> get(gateway, "ledger--us").statusCode() == 200);
@@ -105,7 +105,7 @@ class GatewayTest {
             Applications.kill(near);
             GossipNode node = gateway.getBean(GossipNode.class);
             await().atMost(LIMIT).until(() -> node.catalog().all("orders").isEmpty());
-            link.hold(ledger.withService("later--us"), Holding.ELSEWHERE);
+            link.hold(ledger.withService("later"), Holding.ELSEWHERE);
             await("newer routes")
                     .atMost(LIMIT)
                     .until(() -> get(gateway, "later--us").statusCode() == 200);

@@ -178,15 +178,9 @@ class SiteSharesTest {
         for (int i = 1; i <= there; i++) {
             node.held()
                     .hold(
-                            Instance.of(service + "--us", "far-" + i, "127.0.1.1", i)
-                                    .withMetadata(
-                                            Map.of(
-                                                    Site.FAIL_OVER,
-                                                    "",
-                                                    Site.INSTANCES,
-                                                    "" + 6 / there,
-                                                    "zone",
-                                                    i % 2 == 1 ? "a" : "b")),
+                            Instance.of(service, "far-" + i, "127.0.1.1", i)
+                                    .withRemote(new Instance.Remote("us", true, true, 6 / there))
+                                    .withMetadata(Map.of("zone", i % 2 == 1 ? "a" : "b")),
                             Holding.ELSEWHERE);
         }
         for (int i = 1; i <= here; i++) {

@@ -60,9 +60,9 @@ class SitesBesideRegistryTest {
                                 Duration.ZERO,
                                 ""));
         hold(
-                Instance.of("orders--us", "far", "127.0.0.1", 1)
-                        .withMetadata(
-                                Map.of(Site.FAIL_OVER, "", Site.INSTANCES, "9", "gossip-id", "x")));
+                Instance.of("orders", "far", "127.0.0.1", 1)
+                        .withMetadata(Map.of("gossip-id", "x"))
+                        .withRemote(new Instance.Remote("us", true, true, 9)));
         assertThat(ids("orders")).containsExactly("far--us");
 
         old.instances = List.of(their("old", 1)); // at the same address, but no twin
@@ -100,8 +100,8 @@ class SitesBesideRegistryTest {
                                 Duration.ZERO,
                                 ""));
         hold(
-                Instance.of("orders--us", "far", "127.0.0.1", 1)
-                        .withMetadata(Map.of(Site.FAIL_OVER, "")));
+                Instance.of("orders", "far", "127.0.0.1", 1)
+                        .withRemote(new Instance.Remote("us", true, true, 0)));
         Map<String, String> id = Map.of("gossip-id", "x");
         hold(Instance.of("orders", "near", "127.0.0.1", 2).withMetadata(id));
         old.instances = List.of(new DefaultServiceInstance("twin", "orders", "host", 2, false, id));

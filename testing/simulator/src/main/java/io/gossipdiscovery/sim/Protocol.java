@@ -10,6 +10,7 @@ import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.model.SiteLink;
 
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -42,7 +43,7 @@ public interface Protocol {
     void setInstances(long nowNanos, List<Instance> instances);
 
     /** Replaces the instances that the node holds for others. A protocol may ignore this. */
-    default void setHeld(long nowNanos, List<HeldInstance> held) {}
+    default void setHeld(long nowNanos, List<HeldInstance> held, List<SiteLink> links) {}
 
     /** Leaves the cluster. {@link SwimListener#leaveCompleted} ends the process. */
     void leave(long nowNanos);

@@ -3,6 +3,7 @@ package io.gossipdiscovery.sim;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.sim.network.SimNetwork;
 import io.gossipdiscovery.sim.runtime.SimFailure;
 
@@ -159,8 +160,13 @@ public final class SimCluster {
 
     /** Replaces the instances that a node holds for others. */
     public void setHeld(int node, List<HeldInstance> held) {
+        setHeld(node, held, List.of());
+    }
+
+    /** Replaces the instances that a node holds for others, and its links to other sites. */
+    public void setHeld(int node, List<HeldInstance> held, List<SiteLink> links) {
         world.trace().note(node, "holds", held.size());
-        command(node, "hold instances", (it, now) -> it.setHeld(now, held));
+        command(node, "hold instances", (it, now) -> it.setHeld(now, held, links));
     }
 
     /** Lets a node check another one now. */

@@ -13,6 +13,7 @@ import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.model.SiteLink;
 
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -26,6 +27,7 @@ public class SwimProtocol implements Protocol {
     private final Swim swim;
     private List<Instance> instances = List.of();
     private List<HeldInstance> held = List.of();
+    private List<SiteLink> links = List.of();
 
     public SwimProtocol(
             NodeId self,
@@ -59,14 +61,15 @@ public class SwimProtocol implements Protocol {
 
     @Override
     public void setInstances(long nowNanos, List<Instance> instances) {
-        swim.setInstances(nowNanos, instances, held);
+        swim.setInstances(nowNanos, instances, held, links);
         this.instances = instances;
     }
 
     @Override
-    public void setHeld(long nowNanos, List<HeldInstance> held) {
-        swim.setInstances(nowNanos, instances, held);
+    public void setHeld(long nowNanos, List<HeldInstance> held, List<SiteLink> links) {
+        swim.setInstances(nowNanos, instances, held, links);
         this.held = held;
+        this.links = links;
     }
 
     @Override

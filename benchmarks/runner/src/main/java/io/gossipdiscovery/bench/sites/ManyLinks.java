@@ -3,25 +3,24 @@ package io.gossipdiscovery.bench.sites;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bench.report.Benchmark;
 import io.gossipdiscovery.bench.report.Durations;
-import io.gossipdiscovery.bridge.sites.LinkConfig;
-import io.gossipdiscovery.bridge.sites.Links;
-import io.gossipdiscovery.bridge.sites.SitesConfig;
+import io.gossipdiscovery.bridge.internal.LinkNode;
+import io.gossipdiscovery.bridge.internal.link.SiteSettings;
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.network.RealCluster;
 import io.gossipdiscovery.network.sites.Sites;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
@@ -61,13 +60,14 @@ final class ManyLinks {
     private void run() throws IOException {
         int threads = ManagementFactory.getThreadMXBean().getThreadCount();
         long heap = OwnJvm.usedHeap();
-        List<SitesConfig> configs = new ArrayList<>();
+        List<SiteSettings> configs = new ArrayList<>();
         for (int cell = 0; cell < cells; cell++) {
             startNode(cell);
             configs.add(config(cell));
         }
         long begin = System.nanoTime();
-        IntStream.range(0, cells).forEach(cell -> Links.start(nodes.get(cell), configs.get(cell)));
+        IntStream.range(0, cells)
+                .forEach(cell -> LinkNode.start(nodes.get(cell), configs.get(cell)));
         int all = (cells - 1) * SERVICES.size();
         RealCluster.await(
                 "each node has " + all + " imports",
@@ -102,26 +102,38 @@ final class ManyLinks {
         nodes.add(node);
     }
 
-    private SitesConfig config(int cell) throws IOException {
-        SitesConfig config =
-                SitesConfig.of(name(cell))
-                        .withListen(HOST + ":" + (FIRST_LINK_PORT + cell))
-                        .withAddress("https://{service}." + name(cell) + ".example.com");
+    private SiteSettings config(int cell) throws IOException {
+        Map<String, String> site =
+                Map.of(
+                        "name",
+                        name(cell),
+                        "listen",
+                        HOST + ":" + (FIRST_LINK_PORT + cell),
+                        "address",
+                        "https://{service}." + name(cell) + ".example.com");
+        List<Map<String, String>> links = new ArrayList<>();
+        String services = String.join(",", SERVICES);
         for (int other = 0; other < cells; other++) {
             if (other != cell) {
                 String pair = Math.min(cell, other) + "-" + Math.max(cell, other);
                 Path key = Files.writeString(keys.resolve(pair), Sites.key(pair));
                 key.toFile().deleteOnExit();
-                URI url = URI.create("http://" + HOST + ":" + (FIRST_LINK_PORT + other));
-                config =
-                        config.withLink(
-                                LinkConfig.of(name(other), key)
-                                        .withUrls(List.of(url))
-                                        .withExport(SERVICES)
-                                        .withImport(SERVICES));
+                String url = "http://" + HOST + ":" + (FIRST_LINK_PORT + other);
+                links.add(
+                        Map.of(
+                                "site",
+                                name(other),
+                                "key-file",
+                                key.toString(),
+                                "url",
+                                url,
+                                "export",
+                                services,
+                                "import",
+                                services));
             }
         }
-        return config;
+        return SiteSettings.parse(site, links);
     }
 
     private void idle() throws IOException {
@@ -141,7 +153,7 @@ final class ManyLinks {
     private Durations changes() {
         Durations times = new Durations();
         for (String service : SERVICES.stream().limit(Benchmark.repeats(10)).toList()) {
-            String imported = Site.nameIn(service, name(0));
+            String imported = ServiceName.inSite(service, name(0));
             long begin = System.nanoTime();
             nodes.get(0).register(instance(service, 1));
             RealCluster.await(
@@ -155,8 +167,7 @@ final class ManyLinks {
     }
 
     private static boolean hasTwo(GossipDiscovery node, String service) {
-        return node.catalog().all(service).stream()
-                .anyMatch(entry -> "2".equals(entry.instance().metadata().get(Site.INSTANCES)));
+        return node.catalog().all(service).stream().anyMatch(entry -> entry.instanceCount() == 2);
     }
 
     private static int linkedImports(Catalog catalog) {

@@ -1,8 +1,6 @@
 package io.gossipdiscovery.bench.sites;
 
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.catalog.Site;
-import io.gossipdiscovery.internal.catalog.LinkRecords;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.Holding;
@@ -43,6 +41,7 @@ final class SimulatedCell {
     private final SimCluster cluster;
     private final long[] received;
     private final List<SortedMap<Instance.Key, HeldInstance>> held = new ArrayList<>();
+    private final Map<String, SiteLink> links = new TreeMap<>();
     private long claim = 1;
     private double idleBytesPerSecond;
 
@@ -155,10 +154,9 @@ final class SimulatedCell {
         String cell = "cell-" + number % OTHER_CELLS;
         String host = service + "." + cell + ".example.com";
         Instance ingress =
-                Instance.of(Site.nameIn(service, cell), host + ":443", host, 443)
+                Instance.of(service, host + ":443", host, 443)
                         .withSecure(true)
-                        .withMetadata(
-                                Map.of(Site.INSTANCES, "" + instances, Site.FAIL_OVER, "true"));
+                        .withRemote(new Instance.Remote(cell, true, true, instances));
         HeldInstance copy = new HeldInstance(ingress, Holding.ELSEWHERE, claim, false);
         held.forEach(all -> all.put(copy.key(), copy));
     }
@@ -169,15 +167,15 @@ final class SimulatedCell {
         SiteLink link =
                 new SiteLink(
                         "home", "cell-" + cell, cell, state, since, Duration.ofMillis(80), problem);
-        for (int i = 0; i < LINK_NODES.size(); i++) {
-            Instance record = LinkRecords.write(link, cluster.node(LINK_NODES.get(i)).address());
-            held.get(i).put(record.key(), new HeldInstance(record, Holding.BESIDE, claim, false));
-        }
+        links.put(link.site(), link);
     }
 
     private void publish() {
         for (int i = 0; i < LINK_NODES.size(); i++) {
-            cluster.setHeld(LINK_NODES.get(i), List.copyOf(held.get(i).values()));
+            cluster.setHeld(
+                    LINK_NODES.get(i),
+                    List.copyOf(held.get(i).values()),
+                    List.copyOf(links.values()));
         }
     }
 

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.bridge;
 
 import io.gossipdiscovery.bridge.BridgeSettingException;
-import io.gossipdiscovery.bridge.sites.Links;
+import io.gossipdiscovery.bridge.internal.LinkNode;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.jspecify.annotations.Nullable;
@@ -15,10 +15,10 @@ import java.util.Optional;
  *
  * <p>Each start reads the settings again. Thread-safe.
  */
-public final class GossipLinks implements SmartLifecycle, AutoCloseable {
+final class GossipLinks implements SmartLifecycle, AutoCloseable {
     private final GossipNode node;
     private final LinkProperties properties;
-    private volatile @Nullable Links links;
+    private volatile @Nullable LinkNode links;
 
     GossipLinks(GossipNode node, LinkProperties properties) {
         this.node = node;
@@ -26,7 +26,7 @@ public final class GossipLinks implements SmartLifecycle, AutoCloseable {
     }
 
     /** Returns the running links, or empty if they are not running. */
-    public Optional<Links> running() {
+    Optional<LinkNode> running() {
         return Optional.ofNullable(links);
     }
 
@@ -39,8 +39,7 @@ public final class GossipLinks implements SmartLifecycle, AutoCloseable {
     public synchronized void start() {
         try {
             if (links == null && properties.isSet()) {
-                properties.check();
-                links = Links.start(node.discovery(), properties.settings().toConfig());
+                links = LinkNode.start(node.discovery(), properties.settings());
             }
         } catch (BridgeSettingException e) {
             throw new BridgeSettingException(e.getMessage(LinkProperties::property));
@@ -50,7 +49,7 @@ public final class GossipLinks implements SmartLifecycle, AutoCloseable {
     /** Closes the port and ends the polls. The imports stay in the cluster. */
     @Override
     public synchronized void stop() {
-        running().ifPresent(Links::close);
+        running().ifPresent(LinkNode::close);
         links = null;
     }
 

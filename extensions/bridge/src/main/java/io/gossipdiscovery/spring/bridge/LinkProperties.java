@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.bridge;
 
 import io.gossipdiscovery.bridge.BridgeSettingException;
-import io.gossipdiscovery.bridge.internal.SitesText;
+import io.gossipdiscovery.bridge.internal.link.SiteSettings;
 
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -30,7 +30,7 @@ final class LinkProperties {
             ConfigurationPropertyName.of("gossip.discovery.sites");
     private static final ConfigurationPropertyName LINKS = ROOT.append("links");
     private static final List<String> NAMES =
-            Stream.concat(SitesText.SITE_NAMES.stream(), Stream.of("enabled", "min-instances"))
+            Stream.concat(SiteSettings.SITE_NAMES.stream(), Stream.of("enabled", "min-instances"))
                     .toList();
     private static final List<String> LISTS = List.of("url", "export", "import", "fail-over");
 
@@ -42,20 +42,26 @@ final class LinkProperties {
 
     /** Returns the property for the name of a setting. */
     static String property(String setting) {
-        return PREFIX + (SitesText.LINK_NAMES.contains(setting) ? "links[*]." : "") + setting;
+        return PREFIX + (SiteSettings.LINK_NAMES.contains(setting) ? "links[*]." : "") + setting;
     }
 
     /** Returns whether links are on, and any of their settings or a typo is there. */
     boolean isSet() {
         return Binder.get(environment).bind(PREFIX + "enabled", Boolean.class).orElseGet(() -> true)
-                && (unknown().isPresent() || !settings().isEmpty());
+                && (unknown().isPresent() || SiteSettings.isSet(site(), links()));
     }
 
-    SitesText settings() {
+    /** Returns the settings, or throws a {@link BridgeSettingException}. */
+    SiteSettings settings() {
+        check();
+        return SiteSettings.parse(site(), links());
+    }
+
+    private Map<String, String> site() {
         Binder binder = Binder.get(environment);
         Map<String, String> site = new HashMap<>();
-        SitesText.SITE_NAMES.forEach(name -> site.put(name, text(binder, PREFIX + name)));
-        return new SitesText(site, links());
+        SiteSettings.SITE_NAMES.forEach(name -> site.put(name, text(binder, PREFIX + name)));
+        return site;
     }
 
     /**
@@ -78,7 +84,7 @@ final class LinkProperties {
         List<Map<String, String>> links = new ArrayList<>();
         for (int index : indexes) {
             Map<String, String> link = new HashMap<>();
-            for (String name : SitesText.LINK_NAMES) {
+            for (String name : SiteSettings.LINK_NAMES) {
                 String full = LINKS + "[" + index + "]." + name;
                 link.put(name, LISTS.contains(name) ? list(binder, full) : text(binder, full));
             }
@@ -99,7 +105,7 @@ final class LinkProperties {
     /**
      * Throws if a setting does not exist. Leaves out environment variables, as Spring Boot does.
      */
-    void check() {
+    private void check() {
         Optional<ConfigurationPropertyName> unknown = unknown();
         if (unknown.isPresent()) {
             throw new BridgeSettingException(
@@ -108,7 +114,7 @@ final class LinkProperties {
                                     unknown.get(),
                                     ROOT,
                                     String.join(", ", NAMES),
-                                    String.join(", ", SitesText.LINK_NAMES)));
+                                    String.join(", ", SiteSettings.LINK_NAMES)));
         }
     }
 
@@ -131,7 +137,7 @@ final class LinkProperties {
         if (!isInLink(name)) {
             return NAMES.stream().map(ROOT::append).anyMatch(name::equals);
         }
-        return SitesText.LINK_NAMES.stream().anyMatch(it -> inLink(name, it).equals(name))
+        return SiteSettings.LINK_NAMES.stream().anyMatch(it -> inLink(name, it).equals(name))
                 || name.isLastElementIndexed()
                         && LISTS.stream().anyMatch(it -> inLink(name, it).isParentOf(name));
     }

@@ -20,6 +20,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.bridge.internal.LinkNode;
 import io.gossipdiscovery.bridge.internal.link.Answer;
 import io.gossipdiscovery.bridge.internal.link.Failure;
 import io.gossipdiscovery.bridge.internal.link.LinkCipher;
@@ -55,7 +56,7 @@ class LinkSecurityTest {
     @TempDir private Path folder;
     private Sites sites;
     private GossipDiscovery us;
-    private Links exporter;
+    private LinkNode exporter;
 
     @BeforeEach
     void startExporter() {
@@ -183,7 +184,7 @@ class LinkSecurityTest {
                                     return reply;
                                 }));
         GossipDiscovery eu = sites.node();
-        Links importer = sites.importOrders(eu, proxy.url());
+        LinkNode importer = sites.importOrders(eu, proxy.url());
         awaitIds(eu, "orders--us", "orders-1");
         Reply withOrders = answers.get(0);
         us.held().withdraw(instance("orders", 1).key());
@@ -207,16 +208,15 @@ class LinkSecurityTest {
 
     @Test
     void aWrongKeyOrNameIsNamed() {
-        LinkConfig link =
-                LinkConfig.of("us", sites.file(Sites.newKey()))
+        LinkText link =
+                LinkText.of("us", sites.file(Sites.newKey()))
                         .withUrls(List.of(url(exporter)))
                         .withImport(ORDERS);
         GossipDiscovery eu = sites.node();
         GossipDiscovery ap = sites.node();
-        sites.start(eu, SitesConfig.of("eu").withLink(link));
+        sites.start(eu, SiteText.of("eu").withLink(link));
         sites.start(
-                ap,
-                SitesConfig.of("ap").withLink(sites.link("us", url(exporter)).withImport(ORDERS)));
+                ap, SiteText.of("ap").withLink(sites.link("us", url(exporter)).withImport(ORDERS)));
 
         awaitProblem(eu, "us", "us uses another key, or has no link to eu");
         awaitProblem(
@@ -232,7 +232,7 @@ class LinkSecurityTest {
         String next = Sites.newKey();
         Path here = sites.file(old, next);
         Path there = sites.file(next, old);
-        Links rotating = sites.start(us, us(LinkConfig.of("eu", there).withExport(ORDERS)));
+        LinkNode rotating = sites.start(us, us(LinkText.of("eu", there).withExport(ORDERS)));
         List<Integer> keyIds = new CopyOnWriteArrayList<>();
         Proxy.Rule rule =
                 request -> {
@@ -241,8 +241,8 @@ class LinkSecurityTest {
                 };
         URI url = sites.closing(new Proxy(rule)).url();
         GossipDiscovery eu = sites.node();
-        LinkConfig link = LinkConfig.of("us", here).withUrls(List.of(url)).withImport(ORDERS);
-        Links importer = sites.start(eu, SitesConfig.of("eu").withLink(link));
+        LinkText link = LinkText.of("us", here).withUrls(List.of(url)).withImport(ORDERS);
+        LinkNode importer = sites.start(eu, SiteText.of("eu").withLink(link));
         awaitState(eu, "us", State.LINKED);
 
         Sites.write(here, next, old);
@@ -260,7 +260,7 @@ class LinkSecurityTest {
     void aKeyServesOnlyOnePair() {
         GossipConfig config = GossipConfig.local().security(it -> it.withKeys(List.of(sites.key)));
         GossipDiscovery encrypted = sites.closing(GossipDiscovery.start(config));
-        SitesConfig one = SitesConfig.of("eu").withLink(sites.link("us"));
+        SiteText one = SiteText.of("eu").withLink(sites.link("us"));
 
         assertThatThrownBy(() -> sites.start(encrypted, one))
                 .hasMessageStartingWith("key-file of the link to us has a key of this cluster");

@@ -17,12 +17,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.bridge.internal.LinkNode;
 import io.gossipdiscovery.bridge.internal.link.Groups;
 import io.gossipdiscovery.bridge.internal.link.LinkCipher;
 import io.gossipdiscovery.bridge.internal.link.LinkKeys;
 import io.gossipdiscovery.bridge.internal.link.Poll;
 import io.gossipdiscovery.bridge.internal.readiness.Startup;
-import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
@@ -72,20 +72,20 @@ class LinksTest {
         GossipDiscovery ap = sites.node();
         hold(ap, instance("orders", 2));
         Path apKey = sites.file(Sites.newKey());
-        Links ofAp =
+        LinkNode ofAp =
                 sites.start(
                         ap,
-                        SitesConfig.of("ap")
+                        SiteText.of("ap")
                                 .withListen("0")
-                                .withLink(LinkConfig.of("eu", apKey).withExport(orders)));
-        Links ofUs = sites.exportOrders(us);
-        Links ofEu =
+                                .withLink(LinkText.of("eu", apKey).withExport(orders)));
+        LinkNode ofUs = sites.exportOrders(us);
+        LinkNode ofEu =
                 sites.start(
                         eu,
-                        SitesConfig.of("eu")
+                        SiteText.of("eu")
                                 .withLink(sites.link("us", url(ofUs)).withFailOver(orders))
                                 .withLink(
-                                        LinkConfig.of("ap", apKey)
+                                        LinkText.of("ap", apKey)
                                                 .withUrls(List.of(url(ofAp)))
                                                 .withFailOver(orders)));
         awaitState(eu, "us", State.LINKED);
@@ -97,16 +97,17 @@ class LinksTest {
 
         awaitState(eu, "ap", State.SILENT);
         assertThat(eu.route("orders").instances())
-                .extracting(Instance::id)
-                .containsExactly("orders-2--ap");
+                .extracting(Instance::name)
+                .containsExactly("orders--ap/orders-2");
     }
 
     @Test
     void importsFollowTheOtherSiteAndOutliveTheLink() {
         Set<Thread> before = Thread.getAllStackTraces().keySet();
-        Links exporter = sites.exportOrders(us);
+        LinkNode exporter = sites.exportOrders(us);
         int port = url(exporter).getPort();
-        Links importer = sites.importOrders(eu, URI.create("http://localhost:" + port + "/a/path"));
+        LinkNode importer =
+                sites.importOrders(eu, URI.create("http://localhost:" + port + "/a/path"));
         awaitState(eu, "us", State.LINKED);
         assertThat(ids(eu, "orders--us")).containsExactly("orders-1");
         awaitState(us, "eu", State.EXPORT_ONLY);
@@ -133,23 +134,23 @@ class LinksTest {
     @Test
     void onlyServicesThatBothSitesNameAreImported() {
         hold(us, instance("Stock", 2), instance("secret", 3), instance("unwanted", 4));
-        Links exporter =
+        LinkNode exporter =
                 sites.start(
                         us,
                         us(sites.link("eu").withExport(List.of("orders", "stock", "unwanted"))));
-        LinkConfig link =
+        LinkText link =
                 sites.link("us", url(exporter))
                         .withImport(List.of("STOCK", "secret"))
                         .withFailOver(List.of("orders", "stock"));
-        sites.start(eu, SitesConfig.of("eu").withLink(link));
+        sites.start(eu, SiteText.of("eu").withLink(link));
 
         awaitProblem(eu, "us", "us does not export secret");
         assertThat(eu.catalog().sites().get(0).services())
                 .containsExactly("orders--us", "Stock--us");
         assertThat(eu.catalog().services()).containsExactly("orders", "Stock", "Stock--us");
         assertThat(eu.route("orders").instances())
-                .map(Instance::id)
-                .containsExactly("orders-1--us");
+                .map(Instance::name)
+                .containsExactly("orders--us/orders-1");
     }
 
     @Test
@@ -158,18 +159,17 @@ class LinksTest {
         GossipDiscovery importing = middle.start();
         GossipDiscovery exporting = middle.start();
         List<String> orders = List.of("orders");
-        LinkConfig toUs = sites.link("us", url(sites.exportOrders(us))).withFailOver(orders);
-        sites.start(importing, SitesConfig.of("eu").withLink(toUs));
+        LinkText toUs = sites.link("us", url(sites.exportOrders(us))).withFailOver(orders);
+        sites.start(importing, SiteText.of("eu").withLink(toUs));
         awaitIds(exporting, "orders--us", "orders-1");
 
         List<String> both = List.of("orders", "orders--us");
-        LinkConfig toAp = sites.link("ap").withExport(both);
-        Links exporter =
-                sites.start(exporting, SitesConfig.of("eu").withListen("0").withLink(toAp));
+        LinkText toAp = sites.link("ap").withExport(both);
+        LinkNode exporter =
+                sites.start(exporting, SiteText.of("eu").withListen("0").withLink(toAp));
         GossipDiscovery ap = sites.node();
         sites.start(
-                ap,
-                SitesConfig.of("ap").withLink(sites.link("eu", url(exporter)).withImport(both)));
+                ap, SiteText.of("ap").withLink(sites.link("eu", url(exporter)).withImport(both)));
 
         awaitProblem(ap, "eu", "eu does not export orders--us");
         assertThat(ap.held().all()).isEmpty();
@@ -191,24 +191,18 @@ class LinksTest {
                 us,
                 instance("orders", 1).withVersion("2").withMetadata(metadata),
                 instance("orders", 2).withVersion("2").withMetadata(metadata));
-        SitesConfig config = us(sites.link("eu").withExport(List.of("orders")));
+        SiteText config = us(sites.link("eu").withExport(List.of("orders")));
         sites.importOrders(
                 eu, url(sites.start(us, config.withAddress("https://{service}.us.test"))));
 
         awaitIds(eu, "orders--us", "ingress");
         assertThat(instances(eu, "orders--us"))
                 .containsExactly(
-                        Instance.of("orders--us", "ingress", "orders.us.test", 443)
+                        Instance.of("orders", "ingress", "orders.us.test", 443)
+                                .withRemote(new Instance.Remote("us", true, false, 2))
                                 .withSecure(true)
                                 .withVersion("2")
-                                .withMetadata(
-                                        Map.of(
-                                                "team",
-                                                "a",
-                                                "gRPC_port",
-                                                "443",
-                                                Site.INSTANCES,
-                                                "2")));
+                                .withMetadata(Map.of("team", "a", "gRPC_port", "443")));
 
         us.held().withdraw(instance("orders", 1).key());
         us.held().withdraw(instance("orders", 2).key());
@@ -233,10 +227,10 @@ class LinksTest {
     void anAddressThatRefusesOrIsSilentIsSkipped() throws Exception {
         ServerSocket silent =
                 sites.closing(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()));
-        Links first = sites.exportOrders(us);
+        LinkNode first = sites.exportOrders(us);
         GossipDiscovery other = sites.node();
         hold(other, instance("orders", 1));
-        Links second = sites.exportOrders(other);
+        LinkNode second = sites.exportOrders(other);
         sites.importOrders(
                 eu,
                 url(first),
@@ -254,11 +248,11 @@ class LinksTest {
     @Test
     @Execution(ExecutionMode.CONCURRENT)
     void anExporterThatFindsNoMemberRemovesNothing() {
-        Links first = sites.exportOrders(us);
+        LinkNode first = sites.exportOrders(us);
         GossipConfig config = GossipConfig.local().cluster("lonely").bind("127.0.0.1", 0);
         GossipDiscovery lonely = sites.closing(GossipDiscovery.start(config.seeds("127.0.0.1:1")));
-        Links withoutCluster = sites.exportOrders(lonely);
-        Links importer = sites.importOrders(eu, url(first), url(withoutCluster));
+        LinkNode withoutCluster = sites.exportOrders(lonely);
+        LinkNode importer = sites.importOrders(eu, url(first), url(withoutCluster));
         awaitIds(eu, "orders--us", "orders-1");
 
         first.close();
@@ -276,7 +270,12 @@ class LinksTest {
     @Test
     void aRestartedSeedWaitsForItsMembersBeforeItRemovesImports() throws IOException {
         GossipDiscovery seed = sites.node();
-        LinkCipher cipher = new LinkKeys("eu", sites.link("us")).ciphers().ownPolls();
+        LinkCipher cipher =
+                new LinkKeys(
+                                "eu",
+                                SiteText.of("eu").withLink(sites.link("us")).parse().links().get(0))
+                        .ciphers()
+                        .ownPolls();
         Groups imported = Groups.of(List.of(new Groups.Entry(instance("orders", 1))));
         long startNanos = System.nanoTime();
         URI url = url(sites.exportOrders(seed));
@@ -308,9 +307,9 @@ class LinksTest {
             eu.held().hold(it.withHost("192.0.2.2"), Holding.ELSEWHERE);
         }
         List<String> all = List.of("large", "last", "orders");
-        Links exporter = sites.start(us, us(sites.link("eu").withExport(all)));
+        LinkNode exporter = sites.start(us, us(sites.link("eu").withExport(all)));
         sites.start(
-                eu, SitesConfig.of("eu").withLink(sites.link("us", url(exporter)).withImport(all)));
+                eu, SiteText.of("eu").withLink(sites.link("us", url(exporter)).withImport(all)));
 
         awaitProblem(eu, "us", "the link node has no room for last");
         assertThat(ids(eu, "large--us")).hasSize(1500);

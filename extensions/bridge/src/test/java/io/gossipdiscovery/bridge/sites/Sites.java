@@ -5,6 +5,7 @@ import static io.gossipdiscovery.bridge.internal.registry.Nodes.await;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.bridge.internal.LinkNode;
 import io.gossipdiscovery.bridge.internal.registry.Nodes;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.Holding;
@@ -68,29 +69,28 @@ final class Sites implements AutoCloseable {
         return cluster().start();
     }
 
-    Links start(GossipDiscovery node, SitesConfig config) {
-        return closing(Links.start(node, config));
+    LinkNode start(GossipDiscovery node, SiteText config) {
+        return closing(LinkNode.start(node, config.parse()));
     }
 
-    LinkConfig link(String site, URI... urls) {
-        return LinkConfig.of(site, file(key)).withUrls(List.of(urls));
+    LinkText link(String site, URI... urls) {
+        return LinkText.of(site, file(key)).withUrls(List.of(urls));
     }
 
-    static SitesConfig us(LinkConfig link) {
-        return SitesConfig.of("us").withListen("0").withLink(link);
+    static SiteText us(LinkText link) {
+        return SiteText.of("us").withListen("0").withLink(link);
     }
 
-    Links exportOrders(GossipDiscovery node) {
+    LinkNode exportOrders(GossipDiscovery node) {
         return start(node, us(link("eu").withExport(List.of("orders"))));
     }
 
-    Links importOrders(GossipDiscovery node, URI... urls) {
+    LinkNode importOrders(GossipDiscovery node, URI... urls) {
         return start(
-                node,
-                SitesConfig.of("eu").withLink(link("us", urls).withImport(List.of("orders"))));
+                node, SiteText.of("eu").withLink(link("us", urls).withImport(List.of("orders"))));
     }
 
-    static URI url(Links links) {
+    static URI url(LinkNode links) {
         return URI.create("http://127.0.0.1:" + links.address().orElseThrow().getPort());
     }
 
@@ -121,12 +121,12 @@ final class Sites implements AutoCloseable {
                         Optional.of(List.of(problems))::equals);
     }
 
-    static long count(Links links, String counter) {
+    static long count(LinkNode links, String counter) {
         return links.counters().get(counter);
     }
 
     /** Waits until a counter has grown. */
-    static void awaitMore(Links links, String counter, int more) {
+    static void awaitMore(LinkNode links, String counter, int more) {
         long before = count(links, counter);
         await().until(() -> count(links, counter) >= before + more);
     }

@@ -13,6 +13,7 @@ import static io.gossipdiscovery.bridge.sites.Sites.url;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.bridge.internal.LinkNode;
 import io.gossipdiscovery.bridge.internal.registry.Nodes;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.Instance;
@@ -38,7 +39,7 @@ class TwoLinkNodesTest {
     private End one;
     private End two;
 
-    private record End(GossipDiscovery exporter, GossipDiscovery node, Links links) {}
+    private record End(GossipDiscovery exporter, GossipDiscovery node, LinkNode links) {}
 
     @BeforeEach
     void start(@TempDir Path folder) {
@@ -81,11 +82,11 @@ class TwoLinkNodesTest {
     @Test
     void linkNodesWithDifferentSettingsSaySo() {
         two.links.close();
-        LinkConfig other =
+        LinkText other =
                 sites.link("us", url(sites.exportOrders(two.exporter)))
                         .withFailOver(List.of("orders"));
 
-        sites.start(two.node, SitesConfig.of("eu").withLink(other));
+        sites.start(two.node, SiteText.of("eu").withLink(other));
 
         Sites.awaitProblem(caller, "us", "the link nodes differ in import or fail-over: orders");
     }

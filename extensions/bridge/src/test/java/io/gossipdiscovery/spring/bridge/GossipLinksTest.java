@@ -6,10 +6,10 @@ import static io.gossipdiscovery.bridge.internal.registry.Nodes.awaitIds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.bridge.internal.LinkNode;
+import io.gossipdiscovery.bridge.internal.link.SiteSettings;
+import io.gossipdiscovery.bridge.internal.link.SiteSettings.LinkSettings;
 import io.gossipdiscovery.bridge.internal.registry.Nodes;
-import io.gossipdiscovery.bridge.sites.LinkConfig;
-import io.gossipdiscovery.bridge.sites.Links;
-import io.gossipdiscovery.bridge.sites.SitesConfig;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.autoconfigure.GossipDiscoveryAutoConfiguration;
 import io.gossipdiscovery.spring.node.GossipNode;
@@ -51,12 +51,16 @@ class GossipLinksTest {
     @Test
     void propertiesMakeALinkThatFollowsTheContext(@TempDir Path folder) throws IOException {
         Path key = Files.writeString(folder.resolve("key"), "A".repeat(43) + "=");
-        LinkConfig link = LinkConfig.of("eu", key).withExport(List.of("orders"));
+        Map<String, String> link =
+                Map.of("site", "eu", "key-file", key.toString(), "export", "orders");
         try (Nodes nodes = new Nodes()) {
             GossipDiscovery us = nodes.start();
             us.register(Instance.of("orders", "orders-1", "192.0.2.1", 80));
-            try (Links exporter =
-                    Links.start(us, SitesConfig.of("us").withListen("0").withLink(link))) {
+            try (LinkNode exporter =
+                    LinkNode.start(
+                            us,
+                            SiteSettings.parse(
+                                    Map.of("name", "us", "listen", "0"), List.of(link)))) {
                 runner(
                                 "name=eu",
                                 "links[0].site=us",
@@ -99,9 +103,9 @@ class GossipLinksTest {
                         SITES + "links[1].key-file", "two");
         String links = "GOSSIP_DISCOVERY_SITES_LINKS_";
 
-        SitesConfig mixed =
+        SiteSettings mixed =
                 config(file, Map.of(links + "0_KEYFILE", "one", links + "0_FAILOVER", "a,b"));
-        SitesConfig replaced =
+        SiteSettings replaced =
                 config(
                         file,
                         Map.of(
@@ -116,14 +120,14 @@ class GossipLinksTest {
 
         assertThat(mixed.links()).map(it -> it.keyFile().toString()).containsExactly("one", "two");
         assertThat(mixed.links().get(0).failOver()).containsExactly("a", "b");
-        assertThat(replaced.links()).map(LinkConfig::site).containsExactly("sa");
+        assertThat(replaced.links()).map(LinkSettings::site).containsExactly("sa");
         assertThat(replaced.links().get(0).imports()).containsExactly("c");
         assertThat(replaced.links().get(0).urls()).containsExactly(URI.create("http://b"));
     }
 
     @Test
     void aLinkOfAProfileInheritsNothingFromTheLinkThatItReplaces() {
-        SitesConfig config =
+        SiteSettings config =
                 config(
                         Map.of(
                                 SITES + "name", "eu",
@@ -137,14 +141,14 @@ class GossipLinksTest {
         assertThat(config.links().get(0).exports()).isEmpty();
     }
 
-    private static SitesConfig config(Map<String, Object> file, Map<String, Object> variables) {
+    private static SiteSettings config(Map<String, Object> file, Map<String, Object> variables) {
         StandardEnvironment environment = new StandardEnvironment();
         String name = StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
         environment
                 .getPropertySources()
                 .replace(name, new SystemEnvironmentPropertySource(name, variables));
         environment.getPropertySources().addLast(new MapPropertySource("file", file));
-        return new LinkProperties(environment).settings().toConfig();
+        return new LinkProperties(environment).settings();
     }
 
     @ParameterizedTest

@@ -12,6 +12,7 @@ import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.routing.FailOver;
 import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.routing.Router;
+import io.gossipdiscovery.spi.node.ClientView;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,7 +23,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** What one node knows about the cluster. */
 public record View(Address node, List<Member> members) {
@@ -61,14 +61,6 @@ public record View(Address node, List<Member> members) {
         Route route = route(catalog, service);
         String how = route.isFallback() ? " as a last resort" : "";
         return route.failOver().map(it -> service + ": " + it.text() + how);
-    }
-
-    /** Returns the number of instances behind the ingress of another site, and otherwise 1. */
-    public static long count(CatalogEntry entry) {
-        String text = entry.instance().metadata().getOrDefault(Site.INSTANCES, "");
-        return entry.site().isPresent() && text.matches("[1-9][0-9]{0,8}")
-                ? Long.parseLong(text)
-                : 1;
     }
 
     /** Returns the names of all imported services, such as {@code orders--us}. */
@@ -110,14 +102,21 @@ public record View(Address node, List<Member> members) {
                 .findFirst();
     }
 
-    /** Finds an instance of another site. Prefers the entry that fail-over uses. */
+    /**
+     * Finds an instance of another site by its id, its id with the site, its name or its address.
+     */
     public Optional<CatalogEntry> findImport(String text) {
         Catalog catalog = catalog();
-        return Stream.concat(
-                        catalog.services().stream().map(catalog::remote),
-                        imported(catalog).stream().map(catalog::all))
-                .flatMap(List::stream)
-                .filter(entry -> isNamed(entry.instance(), text))
+        return imported(catalog).stream()
+                .flatMap(name -> catalog.all(name).stream())
+                .filter(
+                        entry ->
+                                isNamed(entry.instance(), text)
+                                        || text.equals(
+                                                ClientView.of(
+                                                                entry.instance().service(),
+                                                                entry.instance())
+                                                        .id()))
                 .findFirst();
     }
 

@@ -4,10 +4,10 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.Bridge;
 import io.gossipdiscovery.bridge.BridgeConfig;
 import io.gossipdiscovery.bridge.BridgeSettingException;
+import io.gossipdiscovery.bridge.internal.LinkNode;
 import io.gossipdiscovery.bridge.internal.TextSettings;
 import io.gossipdiscovery.bridge.internal.access.ServicePatterns;
-import io.gossipdiscovery.bridge.sites.Links;
-import io.gossipdiscovery.bridge.sites.SitesConfig;
+import io.gossipdiscovery.bridge.internal.link.SiteSettings;
 import io.gossipdiscovery.cli.internal.Log;
 import io.gossipdiscovery.model.Subscription;
 
@@ -153,7 +153,7 @@ public final class AgentCommand implements Callable<Integer> {
         Log.show(Level.INFO);
         try {
             BridgeConfig config = bridgeConfig();
-            Optional<SitesConfig> sites = siteOptions.config();
+            Optional<SiteSettings> sites = siteOptions.config();
             GossipDiscovery node = nodeOptions.start(shared);
             try {
                 serve(node, config, sites);
@@ -191,7 +191,7 @@ public final class AgentCommand implements Callable<Integer> {
                 : value.toString();
     }
 
-    private void serve(GossipDiscovery node, BridgeConfig config, Optional<SitesConfig> sites)
+    private void serve(GossipDiscovery node, BridgeConfig config, Optional<SiteSettings> sites)
             throws InterruptedException {
         List<FixedService> fixed = fixedServices(node);
         CountDownLatch stopped = new CountDownLatch(1);
@@ -199,11 +199,11 @@ public final class AgentCommand implements Callable<Integer> {
         // One thread for each service, so that a silent one delays no other.
         ScheduledExecutorService probes = Executors.newScheduledThreadPool(fixed.size());
         Bridge bridge = null;
-        Links links = null;
+        LinkNode links = null;
         try {
             startProbes(node, fixed, new ServicePatterns(config.noProbe()), probes);
             bridge = config.ports().isEmpty() ? null : Bridge.start(node, config);
-            links = sites.map(it -> Links.start(node, it)).orElse(null);
+            links = sites.map(it -> LinkNode.start(node, it)).orElse(null);
             SmallHeap.keep();
             stopped.await();
         } finally {

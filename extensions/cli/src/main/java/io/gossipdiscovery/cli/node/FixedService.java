@@ -5,6 +5,7 @@ import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spi.BackgroundLog;
+import io.gossipdiscovery.spi.node.Instances;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -24,7 +25,6 @@ final class FixedService {
     private static final Logger log = BackgroundLog.getLogger(FixedService.class);
     private static final Pattern OPTION =
             Pattern.compile("([^=]+)=(?:(?:\\[(.+)]|([^:]+)):)?(\\d{1,5})");
-    private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d+){3}|::1");
 
     private final GossipDiscovery node;
     private final Instance instance;
@@ -52,13 +52,11 @@ final class FixedService {
                             + "'. Write db=5432 for this machine, or db=HOST:5432.");
         }
         String given = parts.group(2) != null ? parts.group(2) : parts.group(3);
-        if (given != null
-                && LOOPBACK.matcher(given).matches()
-                && !node.self().address().isLoopback()) {
+        if (given != null && !Instances.isAllowedHost(given, node.self().address())) {
             throw new IllegalArgumentException(
                     "--service is '"
                             + option
-                            + "', which other machines cannot call. Leave out the host.");
+                            + "', which other machines cannot call. Leave out the host, or name one that they can reach.");
         }
         String host = given != null ? given : node.self().address().host();
         int port = Integer.parseInt(parts.group(4));

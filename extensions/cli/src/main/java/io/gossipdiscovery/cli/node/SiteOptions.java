@@ -1,8 +1,7 @@
 package io.gossipdiscovery.cli.node;
 
 import io.gossipdiscovery.bridge.BridgeSettingException;
-import io.gossipdiscovery.bridge.internal.SitesText;
-import io.gossipdiscovery.bridge.sites.SitesConfig;
+import io.gossipdiscovery.bridge.internal.link.SiteSettings;
 import io.gossipdiscovery.catalog.Site;
 
 import org.jspecify.annotations.Nullable;
@@ -102,13 +101,14 @@ final class SiteOptions {
     }
 
     /** Returns empty if no option is set, or throws a {@link BridgeSettingException}. */
-    Optional<SitesConfig> config() {
+    Optional<SiteSettings> config() {
         if (!misplaced.isEmpty()) {
             throw new BridgeSettingException(
                     "{" + misplaced + "} belongs to a link. Write {site} and a name before it.");
         }
-        SitesText text = new SitesText(site, links);
-        return text.isEmpty() ? Optional.empty() : Optional.of(text.toConfig());
+        return SiteSettings.isSet(site, links)
+                ? Optional.of(SiteSettings.parse(site, links))
+                : Optional.empty();
     }
 
     /** Returns the metadata for {@code --min-instances}, or throws if the number is wrong. */

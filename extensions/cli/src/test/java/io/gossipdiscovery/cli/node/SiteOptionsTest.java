@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossipdiscovery.bridge.BridgeSettingException;
-import io.gossipdiscovery.bridge.sites.LinkConfig;
-import io.gossipdiscovery.bridge.sites.SitesConfig;
+import io.gossipdiscovery.bridge.internal.link.SiteSettings;
+import io.gossipdiscovery.bridge.internal.link.SiteSettings.LinkSettings;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,13 +18,13 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 class SiteOptionsTest {
-    private static Optional<SitesConfig> config(String options) {
+    private static Optional<SiteSettings> config(String options) {
         return CommandLine.populateCommand(new SiteOptions(), options.split(" ")).config();
     }
 
     @Test
     void anOptionBelongsToTheLinkBeforeIt() {
-        SitesConfig config =
+        SiteSettings config =
                 config(
                                 "--site eu --link us --url http://a,https://b/x --link-key-file one --export a,b --export c"
                                         + " --import d --link ap --fail-over e --link-key-file two --url http://c --export a"
@@ -32,13 +32,13 @@ class SiteOptionsTest {
                         .orElseThrow();
 
         assertThat(config.address()).contains("https://{service}.eu.test");
-        assertThat(config.links()).map(LinkConfig::site).containsExactly("us", "ap");
-        LinkConfig us = config.links().get(0);
+        assertThat(config.links()).map(LinkSettings::site).containsExactly("us", "ap");
+        LinkSettings us = config.links().get(0);
         assertThat(us.urls()).map(URI::toString).containsExactly("http://a", "https://b/x");
         assertThat(us.exports()).containsExactly("a", "b", "c");
         assertThat(us.imports()).containsExactly("d");
         assertThat(us.failOver()).isEmpty();
-        LinkConfig ap = config.links().get(1);
+        LinkSettings ap = config.links().get(1);
         assertThat(ap.keyFile()).isEqualTo(Path.of("two"));
         assertThat(ap.exports()).containsExactly("a");
         assertThat(ap.failOver()).containsExactly("e");

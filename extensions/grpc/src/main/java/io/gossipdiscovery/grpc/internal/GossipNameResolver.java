@@ -1,7 +1,7 @@
 package io.gossipdiscovery.grpc.internal;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.catalog.Site;
+import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.model.Subscription;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.NameResolver;
@@ -64,7 +64,7 @@ final class GossipNameResolver extends NameResolver {
      */
     @Override
     public String getServiceAuthority() {
-        return Site.withoutSite(service);
+        return ServiceName.parse(service).service();
     }
 
     @Override

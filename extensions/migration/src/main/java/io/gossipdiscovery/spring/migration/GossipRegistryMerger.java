@@ -3,8 +3,8 @@ package io.gossipdiscovery.spring.migration;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.routing.Router;
@@ -122,8 +122,8 @@ final class GossipRegistryMerger implements RegistryMerger, SmartLifecycle, Auto
     /** Returns {@code orders} for the name with the own site, which no other registry knows. */
     String nameInOtherRegistry(String service) {
         Optional<String> home = node.catalog().home();
-        return home.isPresent() && home.equals(Site.siteOf(service))
-                ? Site.withoutSite(service)
+        return home.isPresent() && home.equals(ServiceName.parse(service).site())
+                ? ServiceName.parse(service).service()
                 : service;
     }
 
@@ -140,7 +140,7 @@ final class GossipRegistryMerger implements RegistryMerger, SmartLifecycle, Auto
         if (indexes.size() >= MAX_SERVICES) {
             indexes.clear();
         }
-        RouteIndex next = new RouteIndex(route);
+        RouteIndex next = new RouteIndex(service, route);
         indexes.put(service, next);
         return next;
     }

@@ -183,7 +183,7 @@ final class InstanceListMerger {
                             .toList();
             standby.stream()
                     .filter(it -> it.site().equals(standby.get(0).site()))
-                    .map(GossipServiceInstance::of)
+                    .map(it -> GossipServiceInstance.of(it.instance().service(), it.instance()))
                     .forEach(merged::add);
         }
 

@@ -26,10 +26,12 @@ final class RouteIndex {
     private final Map<String, CatalogEntry> byId = new HashMap<>();
     private final Map<String, CatalogEntry> byAddress = new HashMap<>();
 
-    RouteIndex(Route route) {
+    RouteIndex(String service, Route route) {
         this.route = route;
         this.instances =
-                route.entries().stream().<ServiceInstance>map(GossipServiceInstance::of).toList();
+                route.instances().stream()
+                        .<ServiceInstance>map(it -> GossipServiceInstance.of(service, it))
+                        .toList();
         route.entries().forEach(this::add);
         route.leftOut().keySet().forEach(this::add);
     }

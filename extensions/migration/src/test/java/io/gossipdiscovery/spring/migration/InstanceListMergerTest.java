@@ -219,7 +219,8 @@ class InstanceListMergerTest {
 
     private List<String> hosts(ServiceInstance... theirs) {
         RouteIndex index =
-                new RouteIndex(Router.create().route(MemberCatalog.of(members), "stock", 0));
+                new RouteIndex(
+                        "stock", Router.create().route(MemberCatalog.of(members), "stock", 0));
         return merge.of("STOCK", index, theirs == null ? null : List.of(theirs), nowNanos).stream()
                 .map(ServiceInstance::getHost)
                 .toList();

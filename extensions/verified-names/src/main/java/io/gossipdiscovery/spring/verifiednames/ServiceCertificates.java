@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.verifiednames;
 
-import io.gossipdiscovery.catalog.Site;
+import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.spring.spi.CallSecurity;
 import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 
@@ -119,7 +119,7 @@ final class ServiceCertificates implements CallSecurity, SmartInitializingSingle
         String called = service.toLowerCase(Locale.ROOT);
         return new ServiceTls(
                 bundle,
-                Stream.of(Site.withoutSite(called), called)
+                Stream.of(ServiceName.parse(called).service(), called)
                         .distinct()
                         .map(it -> pattern.replace(SERVICE, it))
                         .toList());

@@ -118,7 +118,10 @@ public final class Gossiper {
     private static boolean isArrival(MemberChange change) {
         Member before = change.before();
         return change.cause() instanceof Rumor.Metadata
-                ? before == null || before.instances().isEmpty() && before.held().isEmpty()
+                ? before == null
+                        || before.instances().isEmpty()
+                                && before.held().isEmpty()
+                                && before.links().isEmpty()
                 : change.cause() instanceof Rumor.Alive alive && alive.incarnation() == 1;
     }
 

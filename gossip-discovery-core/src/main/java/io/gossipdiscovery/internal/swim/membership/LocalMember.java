@@ -14,6 +14,7 @@ import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
+import io.gossipdiscovery.model.SiteLink;
 
 import org.jspecify.annotations.Nullable;
 
@@ -85,32 +86,35 @@ public final class LocalMember {
     }
 
     /**
-     * Replaces the service instances of this node. Changes are rate-limited: if they come too fast,
-     * sending is delayed and only the latest one is sent.
+     * Replaces the service instances and links of this node. Changes are rate-limited: if they come
+     * too fast, sending is delayed and only the latest one is sent.
      *
      * @param held in {@link HeldInstance#ORDER}. The caller keeps them within their limits
      * @throws IllegalArgumentException if the node's own instances are too many or too large
      */
-    public void setInstances(List<Instance> instances, List<HeldInstance> held) {
+    public void setInstances(
+            List<Instance> instances, List<HeldInstance> held, List<SiteLink> links) {
         if (isLeaving()) {
             return;
         }
-        if (metadata().instances().equals(instances) && metadata().held().equals(held)) {
+        boolean hasSameRecords = metadata().held().equals(held) && metadata().links().equals(links);
+        if (metadata().instances().equals(instances) && hasSameRecords) {
             pending = null;
             return;
         }
-        encode(new NodeMetadata(1, metadata().labels(), instances)); // throws if it is too large
+        // This throws if the node's own part is too large.
+        encode(new NodeMetadata(1, metadata().labels(), instances, List.of(), links));
         boolean isUrgent =
                 mustStopCalls(metadata().instances(), instances)
                         || mustStopCalls(listed(metadata().held()), listed(held))
                         || hasNewWithdrawal(held);
         int allowedDebt = isUrgent ? URGENT_CHANGE_BURST - CHANGE_BURST : 0;
         long waitNanos = changeLimit.waitNanos(1 - allowedDebt);
-        if (!metadata().held().equals(held)) {
+        if (!hasSameRecords) {
             // Held instances are many processes. The removal of some must not hold back the others.
             waitNanos = Math.min(waitNanos, Math.max(0, sentNanos + CHANGE_NANOS - context.now()));
         }
-        pending = new NodeMetadata(1, metadata().labels(), instances, held);
+        pending = new NodeMetadata(1, metadata().labels(), instances, held, links);
         pendingTimer.cancel();
         if (waitNanos == 0) {
             sendPendingInstances();
@@ -267,7 +271,12 @@ public final class LocalMember {
     }
 
     private static NodeMetadata withVersion(NodeMetadata metadata, long version) {
-        return new NodeMetadata(version, metadata.labels(), metadata.instances(), metadata.held());
+        return new NodeMetadata(
+                version,
+                metadata.labels(),
+                metadata.instances(),
+                metadata.held(),
+                metadata.links());
     }
 
     private boolean hasNewWithdrawal(List<HeldInstance> held) {

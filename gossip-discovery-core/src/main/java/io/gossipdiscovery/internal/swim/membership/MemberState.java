@@ -203,7 +203,7 @@ public final class MemberState {
 
     /** Returns the version to which this node can apply a delta, or 0 if it needs the whole. */
     public long deltaBase() {
-        return metadata == null || metadata.held().isEmpty() || needsWholeMetadata
+        return metadata == null || !metadata.speaksForOthers() || needsWholeMetadata
                 ? 0
                 : metadata.version();
     }
@@ -286,7 +286,7 @@ public final class MemberState {
 
     void setMetadata(NodeMetadata metadata, byte[] encoded) {
         NodeMetadata before = this.metadata;
-        if (before == null || before.held().isEmpty() || before.version() >= metadata.version()) {
+        if (before == null || !before.speaksForOthers() || before.version() >= metadata.version()) {
             log = null;
         } else {
             log = log != null ? log : new MetadataLog();

@@ -31,7 +31,7 @@ final class MetadataLimit {
     /** Estimated heap bytes per label or metadata entry, excluding its text. */
     private static final int ENTRY_BYTES = 150;
 
-    /** Estimated heap bytes per service instance, excluding its strings and metadata. */
+    /** Estimated heap bytes per service instance or link, excluding its strings and metadata. */
     private static final int INSTANCE_BYTES = 750;
 
     /** Interval between checks whether metadata rejected for lack of memory now fits. */
@@ -71,7 +71,10 @@ final class MetadataLimit {
         int bytes =
                 BYTES_PER_TEXT_BYTE * encodedBytes
                         + ENTRY_BYTES * entries
-                        + INSTANCE_BYTES * (metadata.instances().size() + metadata.held().size());
+                        + INSTANCE_BYTES
+                                * (metadata.instances().size()
+                                        + metadata.held().size()
+                                        + metadata.links().size());
         return bytes <= SMALL_BYTES ? 0 : bytes;
     }
 

@@ -1,9 +1,8 @@
 package io.gossipdiscovery.internal.swim.membership;
 
 import io.gossipdiscovery.internal.swim.message.MetadataCodec.Parts;
+import io.gossipdiscovery.internal.swim.message.RecordKey;
 import io.gossipdiscovery.internal.swim.message.Rumor;
-import io.gossipdiscovery.model.HeldInstance;
-import io.gossipdiscovery.model.Instance;
 
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +14,7 @@ import java.util.TreeSet;
 
 /**
  * Remembers which parts of one member's metadata have changed lately. With it, this node can send a
- * delta instead of all held instances.
+ * delta instead of all held instances and links.
  */
 final class MetadataLog {
     /** Maximum number of steps. A node that is further behind gets the whole metadata. */
@@ -25,7 +24,7 @@ final class MetadataLog {
     static final int MAX_KEYS = 1024;
 
     /** The changes from a version to the next one that this node has seen. */
-    private record Step(long base, boolean isHeadChanged, Set<Instance.Key> keys) {}
+    private record Step(long base, boolean isHeadChanged, Set<RecordKey> keys) {}
 
     /** The latest step first. */
     private final Deque<Step> steps = new ArrayDeque<>();
@@ -49,7 +48,7 @@ final class MetadataLog {
         if (lastDelta != null && lastDelta.base() == base) {
             return lastDelta;
         }
-        Set<Instance.Key> keys = new TreeSet<>(HeldInstance.ORDER);
+        Set<RecordKey> keys = new TreeSet<>();
         boolean isHeadChanged = false;
         for (Step step : steps) {
             keys.addAll(step.keys);

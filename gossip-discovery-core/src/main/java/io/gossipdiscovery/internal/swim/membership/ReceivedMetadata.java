@@ -15,9 +15,9 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 
 /**
  * Reads the metadata of another member, without the instances that callers on this machine must not
@@ -25,11 +25,6 @@ import java.util.regex.Pattern;
  * instances agree on their views.
  */
 public final class ReceivedMetadata {
-    /** The names of loopback in RFC 6761 §6.3 and in the hosts files of common systems. */
-    private static final Pattern LOOPBACK_NAME =
-            Pattern.compile(
-                    "(?i)((.*\\.)?localhost|localhost[46]?(\\.localdomain[46]?)?|ip(6|v6)-(localhost|loopback))\\.?");
-
     private ReceivedMetadata() {}
 
     /**
@@ -59,12 +54,12 @@ public final class ReceivedMetadata {
         if (all == null) {
             return null;
         }
-        Address owner = rumor.about().address();
+        HostRule rule = new HostRule(rumor.about().address(), here);
         Map<Instance.Key, Instance> kept = new LinkedHashMap<>();
         for (Instance instance : all.instances()) {
-            String forbidden = forbiddenHost(instance, owner, here);
-            if (forbidden != null) {
-                dropped.accept(forbidden);
+            Optional<String> problem = rule.problem(instance);
+            if (problem.isPresent()) {
+                dropped.accept(problem.get());
             } else if (kept.putIfAbsent(instance.key(), instance) != null) {
                 dropped.accept("two instances of " + instance.service() + " have the same id");
             }
@@ -74,54 +69,10 @@ public final class ReceivedMetadata {
         List<HeldInstance> held = new ArrayList<>();
         for (HeldInstance it : all.held()) {
             boolean needsCheck = !it.isWithdrawn() && !checked.contains(it);
-            String forbidden = needsCheck ? forbiddenHost(it.instance(), owner, here) : null;
-            if (forbidden != null) {
-                dropped.accept(forbidden);
-            } else {
-                held.add(it);
-            }
+            Optional<String> problem = needsCheck ? rule.problem(it.instance()) : Optional.empty();
+            problem.ifPresentOrElse(dropped, () -> held.add(it));
         }
-        return new NodeMetadata(all.version(), all.labels(), List.copyOf(kept.values()), held);
-    }
-
-    /**
-     * Returns why a node must not use the addresses of an instance, or null if it may.
-     *
-     * @param owner the address of the node that announces the instance
-     * @param here the address of the receiver
-     */
-    public static @Nullable String forbiddenHost(Instance instance, Address owner, Address here) {
-        boolean isHost = !isAllowed(instance.host(), owner, here);
-        String host =
-                isHost ? instance.host() : instance.metadata().get(Instance.MANAGEMENT_ADDRESS);
-        if (host == null || isAllowed(host, owner, here)) {
-            return null;
-        }
-        return "the %s of %s is '%s', which is a loopback or link-local address"
-                .formatted(
-                        isHost ? "host" : "metadata " + Instance.MANAGEMENT_ADDRESS,
-                        instance.service(),
-                        host);
-    }
-
-    /**
-     * Returns whether the host leads to the same machine from both nodes. Otherwise, the owner
-     * could make callers call their own machine, or the metadata service of their cloud.
-     */
-    private static boolean isAllowed(String host, Address owner, Address here) {
-        // An equal IP address would prove nothing, because the owner can advertise any.
-        boolean isSameMachine = here.isLoopback() && owner.isLoopback();
-        Address ip;
-        try {
-            ip = Address.of(host, owner.port());
-        } catch (IllegalArgumentException e) {
-            return isSameMachine || !LOOPBACK_NAME.matcher(host).matches();
-        }
-        if (ip.inet().isLinkLocalAddress()) {
-            return here.inet().isLinkLocalAddress() && ip.equals(owner); // a cluster on one link
-        }
-        // 0.0.0.0/8 means "this network". ::/96 contains :: and an obsolete form of IPv4 addresses.
-        boolean isZero = ip.isV4() ? ip.ip()[0] == 0 : ip.high() == 0 && ip.low() >>> 32 == 0;
-        return isSameMachine || !(ip.isLoopback() || isZero);
+        return new NodeMetadata(
+                all.version(), all.labels(), List.copyOf(kept.values()), held, all.links());
     }
 }

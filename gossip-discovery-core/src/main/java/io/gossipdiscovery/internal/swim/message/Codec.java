@@ -6,6 +6,7 @@ import io.gossipdiscovery.model.NodeId;
 
 import org.jspecify.annotations.Nullable;
 
+import java.nio.BufferOverflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.zip.CRC32C;
@@ -37,6 +39,9 @@ final class Codec {
     /** The argument to pass when reading a node id or an address. */
     static final NodeId ANY_NODE = new NodeId(Address.v4(1, 1), 1);
 
+    /** Size of the buffer that {@link #toBytes} tries first. Most values fit it. */
+    private static final int SMALL_BYTES = 1024;
+
     private final ByteBuffer buffer;
     private final boolean isReading;
 
@@ -51,6 +56,39 @@ final class Codec {
 
     static Codec writer(ByteBuffer out) {
         return new Codec(out, false);
+    }
+
+    /**
+     * Returns the bytes that a function writes.
+     *
+     * @throws BufferOverflowException if it writes more than {@code maxBytes}
+     */
+    static byte[] toBytes(int maxBytes, Consumer<Codec> fields) {
+        ByteBuffer out = ByteBuffer.allocate(SMALL_BYTES);
+        try {
+            fields.accept(writer(out));
+        } catch (BufferOverflowException e) {
+            out = ByteBuffer.allocate(maxBytes);
+            fields.accept(writer(out));
+        }
+        return Arrays.copyOf(out.array(), out.position());
+    }
+
+    /**
+     * Reads one part of a message. If that part is invalid, reports the reason instead of throwing.
+     */
+    static void readOrDrop(Runnable read, Consumer<String> dropped) {
+        try {
+            read.run();
+        } catch (IllegalArgumentException e) {
+            dropped.accept(String.valueOf(e.getMessage()));
+        } catch (InvalidPacketException e) {
+            dropped.accept("the bytes of an instance or a link are not valid");
+        }
+    }
+
+    boolean isReading() {
+        return isReading;
     }
 
     /** Returns the checksum of a packet that starts at index 0 and ends at the limit. */
@@ -132,6 +170,11 @@ final class Codec {
         long copy = varint(value);
         check(copy <= maximum, Rejection.MALFORMED);
         return copy;
+    }
+
+    /** A varint that fits an {@code int}. */
+    int count(int value) {
+        return (int) varint(value, Integer.MAX_VALUE);
     }
 
     /** The number of an event. At most {@link WireFormat#MAX_COUNTER}, to prevent overflow. */

@@ -70,7 +70,7 @@ public final class MessageCodec {
     private static final EndedInstance ANY_ENDED =
             new EndedInstance(
                     Codec.ANY_NODE,
-                    MetadataCodec.ANY_INSTANCE,
+                    InstanceCodec.ANY_INSTANCE,
                     EndedInstance.Cause.UNKNOWN,
                     Instant.EPOCH,
                     null);
@@ -122,8 +122,7 @@ public final class MessageCodec {
         Instance instance = ended.instance().withMetadata(Map.of());
         return new EndedInstance(
                 codec.node(ended.node()),
-                codec.group(group -> MetadataCodec.readOrWrite(group, instance))
-                        .withMetadata(Map.of()),
+                InstanceCodec.readOrWrite(codec, instance).withMetadata(Map.of()),
                 codec.constant(ended.cause(), EndedInstance.Cause.UNKNOWN),
                 Instant.ofEpochMilli(codec.int64(ended.at().toEpochMilli())),
                 codec.optional(

@@ -4,8 +4,8 @@ import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.NodeMetadata;
+import io.gossipdiscovery.model.SiteLink;
 
 import org.jspecify.annotations.Nullable;
 
@@ -13,12 +13,13 @@ import java.nio.BufferOverflowException;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -28,22 +29,19 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Converts node metadata to and from bytes: the wire versions of the node, its labels, the number
- * of instances, and a {@link Codec#group} for each instance. If the node holds instances for
- * others, their number and groups follow.
+ * Converts node metadata to and from bytes. The <em>head</em> has the wire versions of the node,
+ * its labels and its own instances. The <em>records</em> follow: one for each instance that the
+ * node holds for others, and one for each link to another site.
  *
- * <p>A later release can add fields at the end of an instance or of the whole. Nodes that do not
- * know them still store, hash and pass on the original bytes. So all wire versions share this
- * format.
+ * <p>A later release can add fields at the end of an instance, of a record or of the whole. Nodes
+ * that do not know them still store, hash and pass on the original bytes. So all wire versions
+ * share this format.
  */
 public final class MetadataCodec {
-    static final Instance ANY_INSTANCE = Instance.of("service", "id", "host", 0);
-
     private static final HeldInstance ANY_HELD =
-            new HeldInstance(ANY_INSTANCE, Holding.BESIDE, 0, false);
-
-    /** Size of the buffer that encoding tries first. Most metadata fits it. */
-    private static final int SMALL_BYTES = 1024;
+            new HeldInstance(InstanceCodec.ANY_INSTANCE, Holding.BESIDE, 0, false);
+    private static final SiteLink ANY_LINK =
+            new SiteLink("a", "b", 0, SiteLink.State.SILENT, Instant.EPOCH, Duration.ZERO, "");
 
     private MetadataCodec() {}
 
@@ -56,59 +54,71 @@ public final class MetadataCodec {
      * Encodes metadata without its owner and version.
      *
      * @param versions the wire versions that the owner speaks
-     * @throws IllegalArgumentException if labels and own instances are larger than {@link
+     * @throws IllegalArgumentException if labels, own instances and links are larger than {@link
      *     Limits#OWN_BYTES}, or the whole than {@link Limits#NODE_METADATA_BYTES}
      */
     public static byte[] encode(NodeMetadata metadata, WireVersions versions) {
-        byte[] head =
-                write(
-                        Limits.OWN_BYTES,
-                        codec -> {
-                            versions.readOrWrite(codec);
-                            codec.texts(metadata.labels());
-                            codec.list(
-                                    metadata.instances(),
-                                    ANY_INSTANCE,
-                                    it -> codec.group(group -> readOrWrite(group, it)));
-                        });
-        List<ByteBuffer> held =
-                metadata.held().stream().map(it -> ByteBuffer.wrap(encode(it))).toList();
-        return join(ByteBuffer.wrap(head), held, ByteBuffer.allocate(0));
+        byte[] head = encodeHead(metadata, versions);
+        SortedMap<RecordKey, ByteBuffer> records = new TreeMap<>();
+        int ownBytes = head.length;
+        for (SiteLink link : metadata.links()) {
+            byte[] record = record(RecordKey.LINK, codec -> readOrWrite(codec, link));
+            records.put(RecordKey.ofLink(link.site()), ByteBuffer.wrap(record));
+            ownBytes += record.length + Short.BYTES;
+        }
+        Limits.check("the list of own instances and links", ownBytes, "bytes", Limits.OWN_BYTES);
+        for (HeldInstance held : metadata.held()) {
+            records.put(RecordKey.of(held.key()), ByteBuffer.wrap(record(held)));
+        }
+        return join(ByteBuffer.wrap(head), records.values(), ByteBuffer.allocate(0));
     }
 
-    private static byte[] encode(HeldInstance held) {
-        return write(Limits.OWN_BYTES, codec -> readOrWrite(codec, held));
+    private static byte[] encodeHead(NodeMetadata metadata, WireVersions versions) {
+        try {
+            return Codec.toBytes(
+                    Limits.OWN_BYTES,
+                    codec -> {
+                        versions.readOrWrite(codec);
+                        codec.texts(metadata.labels());
+                        codec.list(
+                                metadata.instances(),
+                                InstanceCodec.ANY_INSTANCE,
+                                it -> InstanceCodec.readOrWrite(codec, it));
+                    });
+        } catch (BufferOverflowException e) {
+            throw new IllegalArgumentException(
+                    "The metadata of all instances of this node is larger than "
+                            + Limits.OWN_BYTES
+                            + " bytes. Register fewer instances or less metadata.");
+        }
+    }
+
+    private static byte[] record(HeldInstance held) {
+        return record(RecordKey.HELD_INSTANCE, codec -> readOrWrite(codec, held));
+    }
+
+    private static byte[] record(int kind, Consumer<Codec> fields) {
+        return Codec.toBytes(
+                Limits.OWN_BYTES,
+                codec -> {
+                    codec.int8(kind);
+                    fields.accept(codec);
+                });
     }
 
     /** Returns the bytes that a held instance adds to the metadata, at most. */
     public static int size(HeldInstance held) {
-        return encode(held).length + Short.BYTES; // and its length
+        return record(held).length + Short.BYTES; // and its length
     }
 
-    private static byte[] write(int maxBytes, Consumer<Codec> fields) {
-        for (int bytes : new int[] {SMALL_BYTES, maxBytes}) {
-            ByteBuffer out = ByteBuffer.allocate(bytes);
-            try {
-                fields.accept(Codec.writer(out));
-                return Arrays.copyOf(out.array(), out.position());
-            } catch (BufferOverflowException e) {
-                // try a larger buffer
-            }
-        }
-        throw new IllegalArgumentException(
-                "The metadata of all instances of this node is larger than "
-                        + maxBytes
-                        + " bytes. Register fewer instances or less metadata.");
-    }
-
-    private static byte[] join(ByteBuffer head, Collection<ByteBuffer> held, ByteBuffer tail) {
+    private static byte[] join(ByteBuffer head, Collection<ByteBuffer> records, ByteBuffer tail) {
         int maxBytes = head.remaining() + Integer.BYTES + tail.remaining();
-        for (ByteBuffer part : held) {
+        for (ByteBuffer part : records) {
             maxBytes += Integer.BYTES + part.remaining();
         }
         ByteBuffer out = ByteBuffer.allocate(maxBytes).put(head.duplicate());
-        Codec.writeVarint(out, held.size());
-        for (ByteBuffer part : held) {
+        Codec.writeVarint(out, records.size());
+        for (ByteBuffer part : records) {
             Codec.writeVarint(out, part.remaining());
             out.put(part.duplicate());
         }
@@ -123,7 +133,7 @@ public final class MetadataCodec {
     }
 
     /**
-     * Decodes metadata. Leaves out each invalid instance, and the labels if one is invalid.
+     * Decodes metadata. Leaves out each invalid instance or link, and the labels if one is invalid.
      *
      * @param dropped gets the reason for each part that is left out
      * @return null if the bytes do not have the structure of metadata
@@ -151,38 +161,38 @@ public final class MetadataCodec {
         }
         List<Instance> instances = new ArrayList<>();
         for (ByteBuffer part : parts.own) {
-            read(() -> instances.add(readOrWrite(Codec.reader(part), ANY_INSTANCE)), dropped);
+            Codec.readOrDrop(() -> instances.add(readOwn(part)), dropped);
         }
-        SortedMap<Instance.Key, HeldInstance> held = new TreeMap<>(HeldInstance.ORDER);
-        Set<Instance.Key> changed = parts.held.keySet();
+        Map<RecordKey, HeldInstance> unchanged = new TreeMap<>();
+        Set<RecordKey> changed = parts.records.keySet();
         if (earlier != null && !earlier.held().isEmpty()) {
             changed = parts.changedSince(Objects.requireNonNull(Parts.of(earlierContent)));
-            earlier.held().forEach(it -> held.put(it.key(), it));
+            earlier.held().forEach(it -> unchanged.put(RecordKey.of(it.key()), it));
         }
-        for (Instance.Key key : changed) {
-            held.remove(key);
-            ByteBuffer part = parts.held.get(key);
-            if (part != null) {
-                read(() -> held.put(key, readOrWrite(Codec.reader(part), ANY_HELD)), dropped);
+        List<HeldInstance> held = new ArrayList<>();
+        List<SiteLink> links = new ArrayList<>();
+        for (Map.Entry<RecordKey, ByteBuffer> record : parts.records.entrySet()) {
+            Codec in = Codec.reader(record.getValue().duplicate());
+            if (in.int8(0) == RecordKey.LINK) {
+                Codec.readOrDrop(() -> links.add(readOrWrite(in, ANY_LINK)), dropped);
+            } else if (changed.contains(record.getKey())) {
+                Codec.readOrDrop(() -> held.add(readOrWrite(in, ANY_HELD)), dropped);
+            } else if (unchanged.containsKey(record.getKey())) {
+                held.add(unchanged.get(record.getKey()));
             }
         }
         try {
-            return new NodeMetadata(version, parts.labels, instances, List.copyOf(held.values()));
+            return new NodeMetadata(version, parts.labels, instances, held, links);
         } catch (IllegalArgumentException e) {
             dropped.accept(String.valueOf(e.getMessage()));
-            return new NodeMetadata(
-                    version, new TreeMap<>(), instances, List.copyOf(held.values()));
+            return new NodeMetadata(version, new TreeMap<>(), instances, held, links);
         }
     }
 
-    private static void read(Runnable instance, Consumer<String> dropped) {
-        try {
-            instance.run();
-        } catch (IllegalArgumentException e) {
-            dropped.accept(String.valueOf(e.getMessage()));
-        } catch (InvalidPacketException e) {
-            dropped.accept("the bytes of an instance are not valid");
-        }
+    private static Instance readOwn(ByteBuffer group) {
+        Instance instance = InstanceCodec.read(Codec.reader(group));
+        Codec.check(instance.remote().isEmpty(), Rejection.MALFORMED);
+        return instance;
     }
 
     /**
@@ -197,24 +207,24 @@ public final class MetadataCodec {
         }
     }
 
-    static Instance readOrWrite(Codec codec, Instance instance) {
-        return Instance.of(
-                        codec.name(instance.service()),
-                        codec.name(instance.id()),
-                        codec.name(instance.host()),
-                        codec.port(instance.port()))
-                .withSecure(codec.flag(instance.secure()))
-                .withStatus(codec.constant(instance.status(), InstanceStatus.UNKNOWN))
-                .withVersion(codec.name(instance.version()))
-                .withMetadata(codec.texts(instance.metadata()));
-    }
-
     private static HeldInstance readOrWrite(Codec codec, HeldInstance held) {
         return new HeldInstance(
-                readOrWrite(codec, held.instance()),
+                InstanceCodec.readOrWrite(codec, held.instance()),
                 codec.constant(held.holding(), Holding.BESIDE),
                 codec.counter(held.claim()),
                 codec.flag(held.isWithdrawn()));
+    }
+
+    private static SiteLink readOrWrite(Codec codec, SiteLink link) {
+        String site = codec.name(link.site()); // first, because it is the key of the record
+        return new SiteLink(
+                codec.name(link.home()),
+                site,
+                codec.count(link.order()),
+                codec.constant(link.state(), SiteLink.State.SILENT),
+                Instant.ofEpochMilli(codec.varint(link.since().toEpochMilli())),
+                Duration.ofMillis(codec.varint(link.roundTrip().toMillis())),
+                codec.text(link.problem(), Limits.VALUE_BYTES));
     }
 
     /**
@@ -225,7 +235,7 @@ public final class MetadataCodec {
         private final SortedMap<String, String> labels;
         private final List<ByteBuffer> own = new ArrayList<>();
         private final ByteBuffer head;
-        private final SortedMap<Instance.Key, ByteBuffer> held = new TreeMap<>(HeldInstance.ORDER);
+        private final SortedMap<RecordKey, ByteBuffer> records = new TreeMap<>();
         private final ByteBuffer tail;
 
         private Parts(byte[] content) {
@@ -238,12 +248,16 @@ public final class MetadataCodec {
             }
             head = ByteBuffer.wrap(content, 0, content.length - in.remaining().remaining());
             Codec.check(head.remaining() <= Limits.OWN_BYTES, Rejection.MALFORMED);
+            int links = 0;
             for (long left = in.hasRemaining() ? in.varint(0) : 0; left > 0; left--) {
                 Codec group = in.nextGroup();
-                ByteBuffer part = group.remaining();
-                boolean isNew = held.put(key(group), part) == null;
+                ByteBuffer record = group.remaining();
+                RecordKey key = readKey(group.int8(0), group);
+                links += key.kind() == RecordKey.LINK ? 1 : 0;
                 Codec.check(
-                        isNew && left <= 2 * Limits.HELD_INSTANCES + Limits.LINKS,
+                        records.put(key, record) == null
+                                && links <= Limits.LINKS
+                                && records.size() - links <= 2 * Limits.HELD_INSTANCES,
                         Rejection.MALFORMED);
             }
             tail = in.remaining();
@@ -258,23 +272,27 @@ public final class MetadataCodec {
             }
         }
 
-        private static Instance.Key key(Codec in) {
-            String service = in.text("", Limits.NAME_BYTES).toLowerCase(Locale.ROOT);
-            return new Instance.Key(service, in.text("", Limits.NAME_BYTES));
+        /** Reads the key from the fields that follow the kind of a record. */
+        private static RecordKey readKey(int kind, Codec in) {
+            return switch (kind) {
+                case RecordKey.HELD_INSTANCE -> InstanceCodec.readKey(in.nextGroup());
+                case RecordKey.LINK -> RecordKey.ofLink(in.text("", Limits.NAME_BYTES));
+                default -> throw new InvalidPacketException(Rejection.MALFORMED);
+            };
         }
 
-        /** Returns whether everything before the held instances is equal. */
+        /** Returns whether everything before the records is equal. */
         public boolean hasHeadOf(Parts other) {
             return head.equals(other.head);
         }
 
-        /** Returns the keys of the held instances that are new, changed or gone. */
-        public Set<Instance.Key> changedSince(Parts earlier) {
-            Set<Instance.Key> changed = new TreeSet<>(HeldInstance.ORDER);
-            Map<Instance.Key, ByteBuffer> gone = new LinkedHashMap<>(earlier.held);
-            held.forEach(
-                    (key, part) -> {
-                        if (!part.equals(gone.remove(key))) {
+        /** Returns the keys of the records that are new, changed or gone. */
+        public Set<RecordKey> changedSince(Parts earlier) {
+            Set<RecordKey> changed = new TreeSet<>();
+            Map<RecordKey, ByteBuffer> gone = new LinkedHashMap<>(earlier.records);
+            records.forEach(
+                    (key, record) -> {
+                        if (!record.equals(gone.remove(key))) {
                             changed.add(key);
                         }
                     });
@@ -284,24 +302,18 @@ public final class MetadataCodec {
 
         /** Returns the delta that has the given parts of this metadata. */
         public Rumor.MetadataDelta delta(
-                Rumor.Metadata whole, long base, boolean withHead, Set<Instance.Key> keys) {
+                Rumor.Metadata whole, long base, boolean withHead, Set<RecordKey> keys) {
             List<byte[]> changes = new ArrayList<>();
-            for (Instance.Key key : keys) {
-                ByteBuffer part = held.get(key);
-                changes.add(part != null ? copy(part) : removal(key));
+            for (RecordKey key : keys) {
+                ByteBuffer record = records.get(key);
+                changes.add(
+                        record != null
+                                ? copy(record)
+                                : record(RecordKey.REMOVAL, key::readOrWrite));
             }
             byte[] newHead = withHead ? copy(head) : new byte[0];
             return new Rumor.MetadataDelta(
                     whole.about(), base, whole.version(), hash(whole.content()), newHead, changes);
-        }
-
-        private static byte[] removal(Instance.Key key) {
-            return write(
-                    SMALL_BYTES,
-                    codec -> {
-                        codec.text(key.service(), SMALL_BYTES); // lower case can be longer
-                        codec.text(key.id(), SMALL_BYTES);
-                    });
         }
 
         private static byte[] copy(ByteBuffer part) {
@@ -312,13 +324,16 @@ public final class MetadataCodec {
 
         /** Returns the metadata after a delta, or null if that is invalid or has another hash. */
         public byte @Nullable [] apply(Rumor.MetadataDelta delta) {
-            SortedMap<Instance.Key, ByteBuffer> next = new TreeMap<>(held);
+            SortedMap<RecordKey, ByteBuffer> next = new TreeMap<>(records);
             try {
-                for (byte[] change : delta.held()) {
+                for (byte[] change : delta.records()) {
                     Codec in = Codec.reader(ByteBuffer.wrap(change));
-                    next.compute(
-                            key(in),
-                            (key, old) -> in.hasRemaining() ? ByteBuffer.wrap(change) : null);
+                    int kind = in.int8(0);
+                    if (kind == RecordKey.REMOVAL) {
+                        next.remove(RecordKey.ofLink("").readOrWrite(in));
+                    } else {
+                        next.put(readKey(kind, in), ByteBuffer.wrap(change));
+                    }
                 }
                 ByteBuffer newHead = delta.head().length > 0 ? ByteBuffer.wrap(delta.head()) : head;
                 byte[] content = join(newHead, next.values(), tail);

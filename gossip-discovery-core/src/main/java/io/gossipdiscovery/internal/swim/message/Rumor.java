@@ -178,17 +178,17 @@ public sealed interface Rumor {
      * cannot apply them treats them as a {@link MetadataVersion}.
      *
      * @param hash the {@link MetadataCodec#hash} of the result
-     * @param head everything before the held instances; empty if that has not changed
-     * @param held the encoded held instances that have changed. One that is gone has only its
-     *     service and id
+     * @param head everything before the records; empty if that has not changed
+     * @param records the encoded held instances and links that have changed, and a {@linkplain
+     *     RecordKey#REMOVAL removal} for each one that is gone
      */
     record MetadataDelta(
-            NodeId about, long base, long version, long hash, byte[] head, List<byte[]> held)
+            NodeId about, long base, long version, long hash, byte[] head, List<byte[]> records)
             implements MetadataRumor {
 
-        /** Returns an upper bound for the size of {@code head} and {@code held} in a packet. */
+        /** Returns an upper bound for the size of {@code head} and {@code records} in a packet. */
         public int contentBytes() {
-            return head.length + held.stream().mapToInt(it -> it.length + 3).sum();
+            return head.length + records.stream().mapToInt(it -> it.length + 3).sum();
         }
 
         @Override
@@ -199,7 +199,7 @@ public sealed interface Rumor {
                     codec.varint(version),
                     codec.int64(hash),
                     codec.bytes(head, Limits.OWN_BYTES),
-                    codec.list(held, new byte[0], it -> codec.bytes(it, Limits.HELD_BYTES)));
+                    codec.list(records, new byte[0], it -> codec.bytes(it, Limits.HELD_BYTES)));
         }
     }
 }

@@ -14,10 +14,13 @@ import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
+import io.gossipdiscovery.model.SiteLink;
 
 import org.junit.jupiter.api.Test;
 
 import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HexFormat;
@@ -94,10 +97,10 @@ class GoldenBytesTest {
         assertThat(body(packet(new Message.Ended(List.of(Samples.ended(NODE, "s"))))))
                 .isEqualTo(
                         "01"
-                                + "28"
+                                + "29"
                                 + "040a0000011f0a0102030405060708"
-                                + "0d"
-                                + "0173017301731f900000017300"
+                                + "0e"
+                                + "017301730001731f900000017300"
                                 + "02"
                                 + "0000000000001122"
                                 + "0101");
@@ -148,9 +151,10 @@ class GoldenBytesTest {
                         "0101"
                                 + "01047a6f6e650161"
                                 + "01"
-                                + "11"
+                                + "12"
                                 + "0173"
                                 + "0169"
+                                + "00"
                                 + "0168"
                                 + "1f90"
                                 + "01"
@@ -165,26 +169,54 @@ class GoldenBytesTest {
     @Test
     void heldInstancesAndTheirChanges() {
         String node = "040a0000011f0a0102030405060708";
-        var held = new HeldInstance(Instance.of("s", "i", "h", 8080), Holding.ELSEWHERE, 200, true);
-        assertThat(
-                        hex(
-                                MetadataCodec.encode(
-                                        new NodeMetadata(
-                                                1, new TreeMap<>(), List.of(), List.of(held)))))
+        Instance imported =
+                Instance.of("s", "i", "h", 8080)
+                        .withRemote(new Instance.Remote("u", false, true, 9));
+        var held = new HeldInstance(imported, Holding.ELSEWHERE, 200, true);
+        var link =
+                new SiteLink(
+                        "e",
+                        "u",
+                        2,
+                        SiteLink.State.SILENT,
+                        Instant.ofEpochMilli(200),
+                        Duration.ofMillis(80),
+                        "p");
+        var metadata =
+                new NodeMetadata(1, new TreeMap<>(), List.of(), List.of(held), List.of(link));
+        assertThat(hex(MetadataCodec.encode(metadata)))
                 .isEqualTo(
                         "01010000"
-                                + "01"
-                                + "10"
-                                + "0173016901681f9000000000"
-                                + "01"
-                                + "c801"
-                                + "01");
+                                + "02"
+                                + ("18"
+                                        + "01"
+                                        + "12"
+                                        + "01730169"
+                                        + "05"
+                                        + "0175000109"
+                                        + "01681f9000000000"
+                                        + "01"
+                                        + "c801"
+                                        + "01")
+                                + ("0c" + "02" + "0175" + "0165" + "02" + "02" + "c801" + "50"
+                                        + "0170"));
         Rumor delta =
                 new Rumor.MetadataDelta(
-                        NODE, 4, 5, 9, new byte[] {7}, List.of(new byte[] {1, 's', 1, 'i'}));
+                        NODE,
+                        4,
+                        5,
+                        9,
+                        new byte[] {7},
+                        List.of(new byte[] {0, 1, 1, 's', 0, 1, 'i'}));
         assertThat(hex(RumorCodec.encode(delta)))
                 .isEqualTo(
-                        "0721" + node + "0405" + "0000000000000009" + "0107" + "01" + "0401730169");
+                        "0724"
+                                + node
+                                + "0405"
+                                + "0000000000000009"
+                                + "0107"
+                                + "01"
+                                + "0700010173000169");
         assertThat(body(packet(new Message.MetadataRequest(List.of(NODE), List.of(4L)))))
                 .isEqualTo("01" + node + "0104");
     }
@@ -205,6 +237,8 @@ class GoldenBytesTest {
                 .startsWith("[DEREGISTERED, LEFT, DIED, REPLACED, UNKNOWN");
         assertThat(Arrays.toString(FailureEvidence.values()))
                 .startsWith("[NO_REPLY, FROZEN, CONNECTION_REFUSED");
+        assertThat(Arrays.toString(SiteLink.State.values()))
+                .startsWith("[LINKED, CONNECTING, SILENT, LOST, EXPORT_ONLY");
         assertThat(Arrays.toString(MemberStatus.values()))
                 .startsWith("[ALIVE, SUSPECT, DEAD, LEFT");
         assertThat(Arrays.toString(InstanceStatus.values()))

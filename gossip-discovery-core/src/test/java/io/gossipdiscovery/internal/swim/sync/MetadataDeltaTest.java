@@ -16,11 +16,14 @@ import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
+import io.gossipdiscovery.model.SiteLink;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -102,7 +105,11 @@ class MetadataDeltaTest {
                 delta(
                         version(1, "a"),
                         new NodeMetadata(
-                                2, new TreeMap<>(), List.of(), List.of(held("a"), local))));
+                                2,
+                                new TreeMap<>(),
+                                List.of(),
+                                List.of(held("a"), local),
+                                List.of())));
 
         assertThat(known(node)).isEqualTo(version(2, "a"));
         assertThat(node.rejections).containsExactly(Rejection.INVALID_INSTANCE);
@@ -121,7 +128,7 @@ class MetadataDeltaTest {
 
     @Test
     void aNodeReplacesAForgedDeltaInItsNameAndKeepsWhatItHolds() {
-        node.swim.setInstances(node.now, List.of(), List.of(held("a")));
+        node.swim.setInstances(node.now, List.of(), List.of(held("a")), List.of());
 
         node.receive(OWNER, new Rumor.MetadataDelta(SELF, 2, 7, 0, new byte[0], List.of()));
 
@@ -131,11 +138,12 @@ class MetadataDeltaTest {
     @Test
     void manyRemovalsDoNotHoldBackANewInstance() {
         for (int i = 0; i < 100; i++) {
-            node.swim.setInstances(node.now, List.of(), List.of(held("gone-" + i)));
+            node.swim.setInstances(node.now, List.of(), List.of(held("gone-" + i)), List.of());
         }
         node.run(400);
 
-        node.swim.setInstances(node.now, List.of(), List.of(held("gone-99"), held("new")));
+        node.swim.setInstances(
+                node.now, List.of(), List.of(held("gone-99"), held("new")), List.of());
         node.run(400);
 
         assertThat(node.member(SELF).held()).contains(held("new"));
@@ -146,11 +154,11 @@ class MetadataDeltaTest {
         List<HeldInstance> held = new ArrayList<>();
         for (int i = 0; i < 10; i++) {
             held.add(held("new-" + i));
-            node.swim.setInstances(node.now, List.of(), held);
+            node.swim.setInstances(node.now, List.of(), held, List.of());
         }
         held.add(new HeldInstance(held("other").instance(), Holding.ELSEWHERE, 2, true));
 
-        node.swim.setInstances(node.now, List.of(), held);
+        node.swim.setInstances(node.now, List.of(), held, List.of());
 
         assertThat(node.member(SELF).held()).isEqualTo(held);
     }
@@ -177,7 +185,21 @@ class MetadataDeltaTest {
             }
         }
         List<Instance> own = random.nextBoolean() ? List.of() : List.of(held("own").instance());
-        return new NodeMetadata(version, new TreeMap<>(), own, held);
+        List<SiteLink> links = new ArrayList<>();
+        for (String site : List.of("ap", "us")) {
+            if (random.nextBoolean()) {
+                links.add(
+                        new SiteLink(
+                                "eu",
+                                site,
+                                random.nextInt(2),
+                                SiteLink.State.LINKED,
+                                Instant.EPOCH,
+                                Duration.ZERO,
+                                ""));
+            }
+        }
+        return new NodeMetadata(version, new TreeMap<>(), own, held, links);
     }
 
     private static NodeMetadata version(long version, String... ids) {
@@ -185,7 +207,8 @@ class MetadataDeltaTest {
                 version,
                 new TreeMap<>(),
                 List.of(),
-                Arrays.stream(ids).map(MetadataDeltaTest::held).toList());
+                Arrays.stream(ids).map(MetadataDeltaTest::held).toList(),
+                List.of());
     }
 
     private static HeldInstance held(String id) {

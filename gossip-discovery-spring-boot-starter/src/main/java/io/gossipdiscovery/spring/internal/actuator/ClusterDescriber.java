@@ -16,6 +16,7 @@ import io.gossipdiscovery.routing.CallHistory.Failures;
 import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.routing.Route.Reason;
 import io.gossipdiscovery.routing.Router;
+import io.gossipdiscovery.spi.node.ClientView;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.EjectionDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.FiguresDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.HolderDescriptor;
@@ -157,7 +158,7 @@ final class ClusterDescriber {
     List<FiguresDescriptor> figures() {
         return figures.values().stream()
                 .filter(it -> it.entry().site().isEmpty())
-                .map(FiguresDescriptor::of)
+                .map(it -> FiguresDescriptor.of(it.entry().instance().service(), it))
                 .toList();
     }
 
@@ -206,7 +207,7 @@ final class ClusterDescriber {
                         });
         for (CatalogEntry it : held) {
             services.computeIfAbsent(it.instance().service(), name -> new ArrayList<>())
-                    .add(describe(it));
+                    .add(describe(it.instance().service(), it));
         }
         Set<NodeId> ids = members.stream().map(Member::id).collect(Collectors.toSet());
         ended.forEach(
@@ -248,7 +249,7 @@ final class ClusterDescriber {
         List<CatalogEntry> all = catalog.all(name);
         if (!all.isEmpty() && all.get(0).site().isPresent()) {
             addRoute(name);
-            services.put(name, all.stream().map(this::describe).toList());
+            services.put(name, all.stream().map(it -> describe(name, it)).toList());
         }
         return services.keySet().stream()
                 .filter(name::equalsIgnoreCase)
@@ -285,13 +286,19 @@ final class ClusterDescriber {
                 state == ServiceState.CALLABLE || failOver != null ? null : failingSince,
                 instances,
                 figures.values().stream()
-                        .filter(it -> it.entry().instance().service().equalsIgnoreCase(name))
-                        .map(FiguresDescriptor::of)
+                        .filter(it -> isListedUnder(name, it.entry().instance()))
+                        .map(it -> FiguresDescriptor.of(name, it))
                         .toList(),
                 ends.stream().limit(MAX_ENDED).map(EndDescriptor::of).toList(),
                 similar,
                 failOver,
-                remote.isEmpty() ? null : remote.stream().map(this::describe).toList());
+                remote.isEmpty() ? null : remote.stream().map(it -> describe(name, it)).toList());
+    }
+
+    private static boolean isListedUnder(String name, Instance instance) {
+        return instance.qualifiedService().equalsIgnoreCase(name)
+                || instance.service().equalsIgnoreCase(name)
+                        && instance.remote().filter(Instance.Remote::isFailover).isPresent();
     }
 
     private boolean existed(String service) {
@@ -327,19 +334,20 @@ final class ClusterDescriber {
     private InstanceDescriptor describe(Member member, Instance instance, Status status) {
         CallStatus state = CallStatus.of(member, instance, status.evidence());
         Instant since = state.isOfNode() ? status.since() : status.instances().get(instance.key());
-        return describe(member.id(), instance, state, since, null);
+        return describe(instance.service(), member.id(), instance, state, since, null);
     }
 
-    private InstanceDescriptor describe(CatalogEntry held) {
+    private InstanceDescriptor describe(String askedName, CatalogEntry held) {
         Optional<Member> member =
                 members.stream().filter(it -> it.id().equals(held.node())).findAny();
         String name = member.map(Member::name).orElse(held.node().address().toString());
         HolderDescriptor holder = new HolderDescriptor(name, held.isOrphan());
-        return describe(held.node(), held.instance(), CallStatus.of(held), null, holder);
+        return describe(askedName, held.node(), held.instance(), CallStatus.of(held), null, holder);
     }
 
     /** Adds what the calls of this application have shown to the state that gossip knows. */
     private InstanceDescriptor describe(
+            String askedName,
             NodeId node,
             Instance instance,
             CallStatus known,
@@ -357,7 +365,7 @@ final class ClusterDescriber {
             since = now.minusMillis(seen.avoidedFor().toMillis());
         }
         return new InstanceDescriptor(
-                instance.id(),
+                ClientView.of(askedName, instance).id(),
                 instance.host(),
                 instance.port(),
                 instance.secure(),

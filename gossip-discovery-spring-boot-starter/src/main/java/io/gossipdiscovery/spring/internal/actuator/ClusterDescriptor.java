@@ -14,6 +14,7 @@ import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.routing.CallStatistics;
 import io.gossipdiscovery.routing.Route.Reason;
+import io.gossipdiscovery.spi.node.ClientView;
 import io.gossipdiscovery.spring.internal.actuator.ServiceDescriptor.EndDescriptor;
 import io.gossipdiscovery.spring.internal.monitoring.InstanceFigures;
 
@@ -214,11 +215,12 @@ public record ClusterDescriptor(
             CallStatistics.State state,
             @Nullable String why,
             boolean lasting) {
-        static FiguresDescriptor of(InstanceFigures figures) {
+        static FiguresDescriptor of(String askedName, InstanceFigures figures) {
+            ClientView view = ClientView.of(askedName, figures.entry().instance());
             CallStatistics seen = figures.seen();
             return new FiguresDescriptor(
-                    figures.entry().instance().service(),
-                    figures.entry().instance().id(),
+                    view.service(),
+                    view.id(),
                     figures.entry().node().address().toString(),
                     Math.round(seen.share() * 1000) / 1000.0,
                     seen.time().isZero() ? null : Math.max(1, seen.time().toMillis()),

@@ -2,10 +2,10 @@ package io.gossipdiscovery.spring.internal.actuator;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.routing.CallStatistics.State;
 import io.gossipdiscovery.spring.internal.actuator.SelfDescriptor.Encryption;
 import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
@@ -220,7 +220,7 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
 
     /** Counts imports only for a name with a site, so that fail-over hides no outage. */
     private static long countCallable(String service, DiscoveryClient client) {
-        boolean namesSite = Site.siteOf(service).isPresent();
+        boolean namesSite = ServiceName.parse(service).site().isPresent();
         return client.getInstances(service).stream()
                 .filter(it -> namesSite || !ServiceInstances.isRemote(it))
                 .count();

@@ -3,6 +3,7 @@ package io.gossipdiscovery.spring.internal.actuator;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.Site;
+import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.SiteLink;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * The other sites in the response of {@code /actuator/gossip}. It only counts the imports, because
@@ -122,32 +124,28 @@ public record SitesDescriptor(
             Map<Reason, Long> leftOut) {
         static ImportDescriptor of(String name, Catalog catalog, Function<String, Route> routes) {
             List<CatalogEntry> all = catalog.all(name);
-            boolean failsOver = hasKey(all, Site.FAIL_OVER);
-            Route route = routes.apply(failsOver ? Site.withoutSite(name) : name);
-            Optional<String> site = Site.siteOf(name);
+            Instance first = all.get(0).instance();
+            boolean failsOver = any(all, Instance.Remote::isFailover);
+            Route route = routes.apply(failsOver ? first.service() : name);
             Map<Reason, Long> leftOut = new TreeMap<>();
             Map<CatalogEntry, Reason> reasons = failsOver ? route.remoteLeftOut() : route.leftOut();
             // A route without fail-over has no reasons for remote instances.
             Reason otherwise = failsOver && route.failOver().isEmpty() ? Reason.STANDBY : null;
-            for (CatalogEntry entry : failsOver ? catalog.remote(Site.withoutSite(name)) : all) {
-                if (entry.site().equals(site)) {
-                    Optional.ofNullable(reasons.getOrDefault(entry, otherwise))
-                            .ifPresent(it -> leftOut.merge(it, count(List.of(entry)), Long::sum));
-                }
+            for (CatalogEntry entry : all) {
+                Optional.ofNullable(reasons.getOrDefault(entry, otherwise))
+                        .ifPresent(
+                                it -> leftOut.merge(it, (long) entry.instanceCount(), Long::sum));
             }
             return new ImportDescriptor(
-                    name, failsOver, hasKey(all, Site.INSTANCES), count(all), leftOut);
+                    name, failsOver, any(all, Instance.Remote::isIngress), count(all), leftOut);
         }
 
         static long count(List<CatalogEntry> imports) {
-            return imports.stream()
-                    .map(it -> it.instance().metadata().getOrDefault(Site.INSTANCES, ""))
-                    .mapToLong(it -> it.matches("[1-9][0-9]{0,8}") ? Long.parseLong(it) : 1)
-                    .sum();
+            return imports.stream().mapToLong(CatalogEntry::instanceCount).sum();
         }
 
-        private static boolean hasKey(List<CatalogEntry> imports, String key) {
-            return imports.stream().anyMatch(it -> it.instance().metadata().containsKey(key));
+        private static boolean any(List<CatalogEntry> imports, Predicate<Instance.Remote> test) {
+            return imports.stream().flatMap(it -> it.instance().remote().stream()).anyMatch(test);
         }
     }
 

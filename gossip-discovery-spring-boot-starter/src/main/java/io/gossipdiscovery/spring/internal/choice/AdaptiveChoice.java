@@ -2,7 +2,6 @@ package io.gossipdiscovery.spring.internal.choice;
 
 import io.gossipdiscovery.routing.Balancer;
 import io.gossipdiscovery.routing.CallHistory.Target;
-import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.gossipdiscovery.spring.internal.discovery.CallTargets;
 import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
 import io.gossipdiscovery.spring.node.GossipNode;
@@ -21,7 +20,6 @@ import reactor.core.publisher.Flux;
 
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -136,8 +134,7 @@ final class AdaptiveChoice extends DelegatingServiceInstanceListSupplier {
     }
 
     private static @Nullable String siteOf(@Nullable ServiceInstance instance) {
-        Map<String, String> metadata = instance == null ? null : instance.getMetadata();
-        return metadata == null ? null : metadata.get(GossipServiceInstance.SITE);
+        return instance == null ? null : ServiceInstances.siteOf(instance).orElse(null);
     }
 
     private List<ServiceInstance> chooseAmong(

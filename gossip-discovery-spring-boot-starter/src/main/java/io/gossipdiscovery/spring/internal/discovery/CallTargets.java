@@ -8,8 +8,6 @@ import io.gossipdiscovery.spring.spi.RegistryMerger;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 
-import java.util.Objects;
-
 /**
  * Finds out which instance a load-balanced call has gone to. An extension may have wrapped the
  * instance, or may have taken it from another registry. Thread-safe.
@@ -34,8 +32,6 @@ public record CallTargets(@Nullable CallSecurity security, @Nullable RegistryMer
         return inGossip != null
                 ? Target.of(inGossip)
                 : new Target(
-                        Objects.requireNonNullElse(listed.getServiceId(), ""),
-                        listed.getHost(),
-                        listed.getPort());
+                        ServiceInstances.plainService(listed), listed.getHost(), listed.getPort());
     }
 }

@@ -1,6 +1,7 @@
 package io.gossipdiscovery.spring.internal.discovery;
 
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 
@@ -9,6 +10,7 @@ import org.springframework.cloud.client.ServiceInstance;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -21,8 +23,31 @@ public final class ServiceInstances {
 
     /** Returns whether an instance runs in another site. */
     public static boolean isRemote(ServiceInstance instance) {
-        Map<String, String> metadata = instance.getMetadata();
-        return metadata != null && metadata.containsKey(GossipServiceInstance.SITE);
+        return siteOf(instance).isPresent();
+    }
+
+    /**
+     * Returns the other site in which an instance runs. If Spring or an extension has wrapped our
+     * instance, or if it comes from a bridge through another registry's client, only its metadata
+     * can tell.
+     */
+    public static Optional<String> siteOf(ServiceInstance instance) {
+        if (instance instanceof GossipServiceInstance ours) {
+            return ours.instance().site();
+        }
+        return Optional.ofNullable(instance.getMetadata())
+                .map(it -> it.get(GossipServiceInstance.SITE));
+    }
+
+    /** Returns the name of an instance's service without its site. */
+    public static String plainService(ServiceInstance instance) {
+        String name = Objects.requireNonNullElse(instance.getServiceId(), "");
+        Optional<String> site = siteOf(instance);
+        if (site.isEmpty()) {
+            return name;
+        }
+        ServiceName parsed = ServiceName.parse(name);
+        return parsed.site().equals(site) ? parsed.service() : name;
     }
 
     /**
@@ -44,20 +69,13 @@ public final class ServiceInstances {
             cache.clear();
         }
         List<ServiceInstance> converted =
-                last != null
-                                && last.route.instances().equals(instances)
-                                && site(last.route).equals(site(route))
+                last != null && last.route.instances().equals(instances)
                         ? last.instances
-                        : route.entries().stream()
-                                .<ServiceInstance>map(GossipServiceInstance::of)
+                        : instances.stream()
+                                .<ServiceInstance>map(it -> GossipServiceInstance.of(name, it))
                                 .toList();
         cache.put(service, new Converted(route, converted));
         return converted;
-    }
-
-    /** A held instance becomes an import if a link to the site in its name appears. */
-    private static Optional<String> site(Route route) {
-        return route.entries().get(route.entries().size() - 1).site();
     }
 
     private record Converted(Route route, List<ServiceInstance> instances) {}

@@ -267,7 +267,7 @@ public final class CallOutcomes implements LoadBalancerLifecycle<Object, Object,
         if (history.failures(entry, System.nanoTime()).filter(it -> it.ejections() > 1).isEmpty()) {
             node.running().ifPresent(running -> addEvent(running, entry, failure));
         }
-        String instance = entry.instance().service() + "/" + entry.instance().id();
+        String instance = entry.instance().qualifiedService() + "/" + entry.instance().id();
         URI uri = targets.unwrap(called).getUri();
         log.atInfo()
                 .addKeyValue("instance", instance)
@@ -301,7 +301,7 @@ public final class CallOutcomes implements LoadBalancerLifecycle<Object, Object,
         return Stream.of(
                         catalog.all(target.service()),
                         catalog.lost(target.service()),
-                        catalog.remote(target.service()))
+                        catalog.imports(target.service()))
                 .flatMap(List::stream)
                 .filter(entry -> Target.of(entry.instance()).equals(target))
                 .findFirst();

@@ -230,7 +230,7 @@ public final class AvoidedInstances
     }
 
     private static String name(InstanceFigures it) {
-        return it.entry().instance().service() + "/" + it.entry().instance().id();
+        return it.entry().instance().qualifiedService() + "/" + it.entry().instance().id();
     }
 
     private static String address(InstanceFigures it) {

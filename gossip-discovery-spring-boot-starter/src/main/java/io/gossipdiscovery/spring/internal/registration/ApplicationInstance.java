@@ -8,6 +8,7 @@ import io.gossipdiscovery.internal.common.UrlParts;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.spring.internal.discovery.SpringMetadata;
 import io.gossipdiscovery.spring.internal.network.BindMapping;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.internal.settings.RegistrationProperties.Scheme;
@@ -95,6 +96,7 @@ final class ApplicationInstance {
         if (needed != null) {
             metadata.putIfAbsent(Site.MIN_INSTANCES, needed.toString());
         }
+        SpringMetadata.check(metadata);
         return metadata;
     }
 

@@ -1,8 +1,8 @@
 package io.gossipdiscovery.spring.internal.registration;
 
-import io.gossipdiscovery.internal.swim.membership.ReceivedMetadata;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.spi.node.Instances;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
 
@@ -99,7 +99,7 @@ public final class GossipServiceRegistry
     Optional<String> forbiddenHost(Instance instance) {
         return node.running()
                 .map(running -> running.self().address())
-                .map(self -> ReceivedMetadata.forbiddenHost(instance, self, self));
+                .flatMap(self -> Instances.hostProblem(instance, self));
     }
 
     /** Publishes changes of a registration. Does nothing if it is not registered. */

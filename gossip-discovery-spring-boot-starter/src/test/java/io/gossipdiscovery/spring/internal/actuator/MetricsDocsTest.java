@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.catalog.HeldInstances;
-import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
@@ -24,7 +23,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
@@ -65,8 +63,8 @@ class MetricsDocsTest {
         HeldInstances held = node.discovery().held();
         held.announce(new SiteLink("eu", "us", 0, SiteLink.State.LINKED, Instant.now(), LIMIT, ""));
         held.hold(
-                Instance.of("shop--us", "shop-1", "10.9.0.1", 80)
-                        .withMetadata(Map.of(Site.FAIL_OVER, "")),
+                Instance.of("shop", "shop-1", "10.9.0.1", 80)
+                        .withRemote(new Instance.Remote("us", true, true, 0)),
                 Holding.ELSEWHERE);
         Applications.call(shop, "shop");
         await().atMost(LIMIT)

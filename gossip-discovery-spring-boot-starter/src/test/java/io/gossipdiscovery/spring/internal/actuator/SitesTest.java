@@ -93,13 +93,16 @@ class SitesTest {
         for (int i = 1; i <= 6; i++) {
             link.held()
                     .hold(
-                            instance("orders--us", i, Site.FAIL_OVER, Site.UNLISTED),
+                            instance("orders", i, "team", "b")
+                                    .withRemote(new Instance.Remote("us", false, true, 0)),
                             Holding.ELSEWHERE);
         }
-        Map<String, String> ingress = Map.of(Site.INSTANCES, "9", "management.port", "81");
+        Map<String, String> ingress = Map.of("management.port", "81");
         link.held()
                 .hold(
-                        Instance.of("ledger--us", "ingress", "10.9.0.1", 80).withMetadata(ingress),
+                        Instance.of("ledger", "ingress", "10.9.0.1", 80)
+                                .withMetadata(ingress)
+                                .withRemote(new Instance.Remote("us", true, false, 9)),
                         Holding.ELSEWHERE);
         link.register(instance("orders", 1, "team", "a"));
         announce(State.LINKED, "");

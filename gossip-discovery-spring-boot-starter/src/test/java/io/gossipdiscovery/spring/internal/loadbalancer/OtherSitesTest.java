@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 import static org.awaitility.Awaitility.await;
 
-import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
@@ -151,10 +150,16 @@ class OtherSitesTest {
 
     private void importAs(String service, Instance instance) {
         Instance imported =
-                instance.withService(service + "--us")
-                        .withMetadata(Map.of(Site.FAIL_OVER, "also", "management.port", "81"));
+                instance.withService(service)
+                        .withMetadata(Map.of("management.port", "81"))
+                        .withRemote(new Instance.Remote("us", true, true, 0));
         node.discovery().held().hold(imported, Holding.ELSEWHERE);
-        until(() -> node.discovery().route(imported.service()).instances().contains(imported));
+        until(
+                () ->
+                        node.discovery()
+                                .route(imported.qualifiedService())
+                                .instances()
+                                .contains(imported));
     }
 
     private Provider provide(String service, String id) {

@@ -64,6 +64,14 @@ class ApplicationInstanceTest {
                 .withMessageStartingWith("gossip.discovery.registration.host is '");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"metadata.cors=*", "metadata.weight=10001"})
+    void metadataThatHarmsSpringIsRefused(String setting) {
+        assertThatExceptionOfType(InvalidGossipPropertyException.class)
+                .isThrownBy(() -> create(setting))
+                .withMessageStartingWith("gossip.discovery.metadata");
+    }
+
     @Test
     void metadataIncludesRegionAndZone() {
         assertThat(create("region=north", "zone=n1", "metadata.weight=3").metadata())

@@ -7,6 +7,7 @@ import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.routing.Router;
 
 import org.jspecify.annotations.Nullable;
@@ -64,7 +65,7 @@ final class FactReporter implements SwimListener {
                 .ifPresent(
                         home ->
                                 catalog.services()
-                                        .forEach(it -> services.add(Site.nameIn(it, home))));
+                                        .forEach(it -> services.add(ServiceName.inSite(it, home))));
         for (Site other : catalog.sites()) {
             facts.put(Fact.state(other.name()), other.state().name());
             facts.put(Fact.links(other.name()), "" + other.workingLinks());

@@ -5,9 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.net.httpserver.HttpServer;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.bridge.sites.LinkConfig;
-import io.gossipdiscovery.bridge.sites.Links;
-import io.gossipdiscovery.bridge.sites.SitesConfig;
+import io.gossipdiscovery.bridge.internal.LinkNode;
+import io.gossipdiscovery.bridge.internal.link.SiteSettings;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
@@ -20,8 +19,8 @@ import java.io.InputStreamReader;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -145,22 +144,27 @@ final class SiteProcess {
     }
 
     private void link(String node, List<String> links) {
-        SitesConfig sites = SitesConfig.of(site).withListen(network + node + ":" + Wan.LINK_PORT);
+        List<Map<String, String>> settings = new ArrayList<>();
         for (String link : links) {
             String[] parts = link.split(";", -1);
-            sites =
-                    sites.withLink(
-                            LinkConfig.of(parts[0], Path.of(parts[1]))
-                                    .withUrls(list(parts[2]).stream().map(URI::create).toList())
-                                    .withExport(list(parts[3]))
-                                    .withImport(list(parts[4]))
-                                    .withFailOver(list(parts[5])));
+            settings.add(
+                    Map.of(
+                            "site",
+                            parts[0],
+                            "key-file",
+                            parts[1],
+                            "url",
+                            parts[2],
+                            "export",
+                            parts[3],
+                            "import",
+                            parts[4],
+                            "fail-over",
+                            parts[5]));
         }
-        Links.start(node(node), sites);
-    }
-
-    private static List<String> list(String text) {
-        return text.isEmpty() ? List.of() : List.of(text.split(","));
+        Map<String, String> own =
+                Map.of("name", site, "listen", network + node + ":" + Wan.LINK_PORT);
+        LinkNode.start(node(node), SiteSettings.parse(own, settings));
     }
 
     private GossipDiscovery node(String node) {

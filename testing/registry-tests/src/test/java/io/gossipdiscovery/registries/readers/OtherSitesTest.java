@@ -68,11 +68,15 @@ class OtherSitesTest {
                                 Instant.EPOCH,
                                 Duration.ZERO,
                                 ""));
-        importOrders(Map.of(Site.FAIL_OVER, "also"));
+        importOrders(0);
     }
 
-    private void importOrders(Map<String, String> metadata) {
-        Instance far = shop.serve(SECOND).withService("orders--us").withMetadata(metadata);
+    private void importOrders(int instancesBehind) {
+        Instance far =
+                shop.serve(SECOND)
+                        .withService("orders")
+                        .withMetadata(Map.of())
+                        .withRemote(new Instance.Remote("us", true, true, instancesBehind));
         shop.node.held().hold(far, Holding.ELSEWHERE);
         await().atMost(Shop.LIMIT)
                 .until(() -> shop.node.route("orders--us").instances().contains(far));
@@ -114,7 +118,7 @@ class OtherSitesTest {
 
     @Test
     void haproxyGivesAnIngressItsShare() throws Exception {
-        importOrders(Map.of(Site.FAIL_OVER, "also", Site.INSTANCES, "9"));
+        importOrders(9);
         shop.start(shop.serve(FIRST).withMetadata(Map.of(Site.MIN_INSTANCES, "6")));
         try (Program haproxy =
                 new Program(directory, "haproxy", "-db", "-f", write(DnsClientsTest.HAPROXY))) {

@@ -3,7 +3,6 @@ package io.gossipdiscovery.bridge.internal.consul;
 import io.gossipdiscovery.bridge.internal.runtime.Borrowed;
 import io.gossipdiscovery.bridge.internal.runtime.Imports;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.routing.Route;
 
@@ -47,12 +46,17 @@ record Entry(
 
     private static Entry of(
             String service, CatalogEntry it, Borrowed tags, Route.@Nullable Reason leftOut) {
-        return new Entry(service, Imports.shown(it), tags.of(it), it.site(), leftOut);
+        return new Entry(
+                service,
+                Imports.shown(service, it.instance()),
+                tags.of(service, it),
+                it.site(),
+                leftOut);
     }
 
     /** Returns the entry as the datacenter of its site lists it. */
     Entry withoutSite() {
-        return new Entry(Site.withoutSite(service), instance, tags, site, leftOut);
+        return new Entry(instance.service(), instance, tags, site, leftOut);
     }
 
     private void addTo(Map<List<String>, Entry> all) {

@@ -3,7 +3,7 @@ package io.gossipdiscovery.bridge.internal.consul;
 import io.gossipdiscovery.bridge.internal.http.Refusal;
 import io.gossipdiscovery.bridge.internal.http.Request;
 import io.gossipdiscovery.bridge.internal.runtime.Datacenters;
-import io.gossipdiscovery.catalog.Site;
+import io.gossipdiscovery.model.ServiceName;
 
 import org.jspecify.annotations.Nullable;
 
@@ -91,7 +91,7 @@ record Query(long index, Duration maxWait, Set<String> tags, boolean onlyPassing
 
     /** Returns the name of the snapshot that has a service, or all services, in the asked site. */
     String snapshot(String name) {
-        return site.isEmpty() ? name : Site.nameIn(name, site);
+        return site.isEmpty() ? name : ServiceName.inSite(name, site);
     }
 
     private static void check(String name, String value, Set<String> more) {

@@ -3,6 +3,7 @@ package io.gossipdiscovery.bridge.internal.consul;
 import io.gossipdiscovery.bridge.internal.runtime.Borrowed;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.Site;
+import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.routing.Router;
 
@@ -121,7 +122,7 @@ final class Snapshots {
         List<Source> all = new ArrayList<>();
         Set<String> listed = new LinkedHashSet<>(catalog.services());
         for (Site site : catalog.sites()) {
-            String list = Site.nameIn(ALL, site.name());
+            String list = ServiceName.inSite(ALL, site.name());
             for (String name : site.services()) {
                 Set<String> in = listed.remove(name) ? Set.of(ALL, list) : Set.of(list);
                 all.add(new Source(name, router.route(catalog, name, 0), in));
@@ -130,11 +131,13 @@ final class Snapshots {
         listed.forEach(
                 name -> all.add(new Source(name, router.route(catalog, name, 0), Set.of(ALL))));
         if (home.isPresent()) {
-            Set<String> in = Set.of(Site.nameIn(ALL, home.get()));
+            Set<String> in = Set.of(ServiceName.inSite(ALL, home.get()));
             for (String name : listed) {
                 all.add(
                         new Source(
-                                Site.nameIn(name, home.get()), here.route(catalog, name, 0), in));
+                                ServiceName.inSite(name, home.get()),
+                                here.route(catalog, name, 0),
+                                in));
             }
         }
         return all;
@@ -159,7 +162,7 @@ final class Snapshots {
         if (known != null) {
             return known;
         }
-        boolean isList = name.equals(ALL) || name.startsWith(Site.nameIn(ALL, ""));
+        boolean isList = name.equals(ALL) || name.startsWith(ServiceName.inSite(ALL, ""));
         List<Entry> entries =
                 !isList
                         ? List.of()

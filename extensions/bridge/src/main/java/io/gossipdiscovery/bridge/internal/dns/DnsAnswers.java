@@ -4,7 +4,6 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.Counters.Count;
 import io.gossipdiscovery.bridge.internal.runtime.Imports;
-import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Subscription;
 
@@ -246,7 +245,7 @@ public final class DnsAnswers {
         for (Instance instance : shuffled) {
             InetAddress address = hosts.get(instance.host(), now);
             if (address != null) {
-                int more = instance.metadata().containsKey(Site.INSTANCES) ? 1 : 0;
+                int more = instance.remote().filter(Instance.Remote::isIngress).isPresent() ? 1 : 0;
                 all.merge(
                         new InetSocketAddress(address, instance.port()),
                         1,

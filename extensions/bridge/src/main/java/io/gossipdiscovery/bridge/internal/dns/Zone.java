@@ -8,8 +8,8 @@ import io.gossipdiscovery.bridge.internal.runtime.Datacenters;
 import io.gossipdiscovery.bridge.internal.runtime.Imports;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.routing.Router;
 
 import org.jspecify.annotations.Nullable;
@@ -134,31 +134,38 @@ final class Zone {
     }
 
     private List<Instance> instances(String tag, String service, String site) {
-        return entries(site.isEmpty() ? service : Site.nameIn(service, site)).stream()
-                .filter(it -> tag.isEmpty() || Tags.has(tags.of(it), tag))
+        String name = nameIn(service, site);
+        return entries(service, site).stream()
+                .filter(it -> tag.isEmpty() || Tags.has(tags.of(name, it), tag))
                 .map(CatalogEntry::instance)
                 .toList();
     }
 
-    private List<CatalogEntry> entries(String name) {
-        List<CatalogEntry> found = node.route(name).entries();
+    private static String nameIn(String service, String site) {
+        return site.isEmpty() ? service : ServiceName.inSite(service, site);
+    }
+
+    private List<CatalogEntry> entries(String service, String site) {
+        ServiceName name = ServiceName.parse(nameIn(service, site));
+        List<CatalogEntry> found = node.route(name.toString()).entries();
         Catalog catalog = node.catalog();
         boolean isFormerHome =
                 found.isEmpty()
                         && catalog.home().isEmpty()
                         && datacenters.home().isPresent()
-                        && datacenters.home().equals(Site.siteOf(name));
-        return isFormerHome ? here.route(catalog, Site.withoutSite(name), 0).entries() : found;
+                        && datacenters.home().equals(name.site());
+        return isFormerHome ? here.route(catalog, name.service(), 0).entries() : found;
     }
 
     private boolean isEndOfService(String end) {
         return Imports.withUnlisted(node.catalog()).stream()
-                .anyMatch(it -> endsWith(it, end) || endsWith(Site.withoutSite(it), end));
+                .anyMatch(
+                        it -> endsWith(it, end) || endsWith(ServiceName.parse(it).service(), end));
     }
 
     private boolean isEndOfTag(String end, String service, String site) {
-        return entries(site.isEmpty() ? service : Site.nameIn(service, site)).stream()
-                .flatMap(it -> tags.of(it).stream())
+        return entries(service, site).stream()
+                .flatMap(it -> tags.of(nameIn(service, site), it).stream())
                 .anyMatch(it -> endsWith(it, end));
     }
 

@@ -100,7 +100,9 @@ final class Copier {
                 registry.copy(Registration.unpack(instance), before.get(instance.key()));
                 twins.check(Registration.unpack(instance));
                 copied.put(instance.key(), instance);
-            } catch (Refusal | IllegalArgumentException e) {
+            } catch (IllegalArgumentException e) {
+                copy.problems().add(instance.service() + ": " + e.getMessage());
+            } catch (Refusal e) {
                 copy.problems().add("some instances do not fit into the bridge");
             }
         }

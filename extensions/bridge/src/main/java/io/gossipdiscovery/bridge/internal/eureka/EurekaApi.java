@@ -26,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -104,8 +105,11 @@ public final class EurekaApi implements Handler {
                             : listing.application(service, format);
             case "apps/2" -> {
                 Registration listed = listing.instance(service, path.get(2));
-                Instance.Key key = new Instance.Key(service, path.get(2));
-                yield instance(listed != null ? listed : registry.findMember(key), format);
+                yield instance(
+                        listed != null
+                                ? listed
+                                : key(service, path.get(2)).map(registry::findMember).orElse(null),
+                        format);
             }
             case "instances/1" -> instance(listing.instance(null, name), format);
             case "vips/1" -> listing.vip(Field.VIP, name, format);
@@ -139,19 +143,32 @@ public final class EurekaApi implements Handler {
                     403,
                     "This name ends in the name of a site. Use the plain name, at a bridge of that site.");
         }
-        Instance.Key key = new Instance.Key(service, path.size() > 2 ? path.get(2) : "");
         String target = path.size() == 4 ? "id/" + path.get(3) : path.size() == 3 ? "id" : "app";
+        Optional<Instance.Key> key = key(service, path.size() > 2 ? path.get(2) : "");
+        if (path.size() > 2 && key.isEmpty()) {
+            return notFound();
+        }
         try {
             return switch (request.method() + " " + target) {
                 case "POST app" -> register(request, service);
-                case "PUT id" -> renew(request, key);
-                case "DELETE id" -> cancel(key);
-                case "PUT id/status", "DELETE id/status" -> changeStatus(request, key);
-                case "PUT id/metadata" -> changeMetadata(request, key);
+                case "PUT id" -> renew(request, key.orElseThrow());
+                case "DELETE id" -> cancel(key.orElseThrow());
+                case "PUT id/status", "DELETE id/status" ->
+                        changeStatus(request, key.orElseThrow());
+                case "PUT id/metadata" -> changeMetadata(request, key.orElseThrow());
                 default -> throw new Refusal(405, "Eureka's API has no such request.");
             };
         } catch (IllegalArgumentException e) {
             throw new Refusal(400, "The bridge cannot list this: " + e.getMessage() + ".");
+        }
+    }
+
+    /** Returns empty if no instance can have these names. */
+    private static Optional<Instance.Key> key(String service, String id) {
+        try {
+            return Optional.of(new Instance.Key(service, id));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
         }
     }
 

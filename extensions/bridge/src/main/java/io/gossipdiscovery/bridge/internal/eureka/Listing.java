@@ -14,6 +14,7 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.routing.Router;
+import io.gossipdiscovery.spi.node.ClientView;
 import io.netty.util.NetUtil;
 
 import org.jspecify.annotations.Nullable;
@@ -120,7 +121,8 @@ final class Listing {
     @Nullable Registration instance(@Nullable String service, String id) {
         Catalog latest = node.catalog();
         for (String name : service == null ? latest.services() : List.of(service)) {
-            List<Registration> found = instances(latest, name, it -> it.id().equals(id));
+            List<Registration> found =
+                    instances(latest, name, it -> ClientView.of(name, it).id().equals(id));
             if (!found.isEmpty()) {
                 return found.get(0);
             }
@@ -214,7 +216,7 @@ final class Listing {
         // here.
         Registration remote = it;
         for (Map.Entry<Field, Borrowed> field : vips.entrySet()) {
-            List<String> borrowed = field.getValue().of(entry);
+            List<String> borrowed = field.getValue().of(service, entry);
             remote =
                     remote.with(
                             field.getKey(),
@@ -227,7 +229,12 @@ final class Listing {
 
     private Registration describe(String service, CatalogEntry entry, InstanceStatus status) {
         Registration it =
-                named(service, entry, Registration.unpack(Imports.shown(entry).withStatus(status)));
+                named(
+                        service,
+                        entry,
+                        Registration.unpack(
+                                        Imports.shown(service, entry.instance()).withStatus(status))
+                                .withAllowedAddresses(node.self().address()));
         if (Registration.isMarked(entry)) {
             return it;
         }

@@ -151,7 +151,7 @@ public final class RegistrationReader {
         if (!value.isJsonPrimitive()) {
             throw new IllegalArgumentException("a list or an object stands in place of a text");
         }
-        return value.getAsString().isEmpty() ? absent : checkUnicode(value.getAsString());
+        return value.getAsString().isEmpty() ? absent : value.getAsString();
     }
 
     private static Map<String, String> texts(JsonObject json, String name) {
@@ -159,18 +159,10 @@ public final class RegistrationReader {
         Map<String, String> texts = new TreeMap<>();
         for (String key : object.keySet()) {
             if (!object.get(key).isJsonNull()) {
-                texts.put(checkUnicode(key), text(object, key, ""));
+                texts.put(key, text(object, key, ""));
             }
         }
         return texts;
-    }
-
-    /** Refuses half of a surrogate pair, which would reach other nodes as another text. */
-    private static String checkUnicode(String text) {
-        if (text.codePoints().anyMatch(it -> Character.getType(it) == Character.SURROGATE)) {
-            throw new IllegalArgumentException("a text is no valid Unicode");
-        }
-        return text;
     }
 
     private static JsonObject object(JsonObject json, String name) {

@@ -2,23 +2,20 @@ package io.gossipdiscovery.bridge.internal.eureka;
 
 import io.gossipdiscovery.bridge.internal.http.Refusal;
 import io.gossipdiscovery.bridge.internal.registry.Registration;
-import io.gossipdiscovery.bridge.internal.runtime.Imports;
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.catalog.Site;
+import io.gossipdiscovery.model.ServiceName;
+import io.gossipdiscovery.spi.node.ClientView;
 
-import java.util.List;
 import java.util.Optional;
 
 /** Keeps Eureka's clients away from the names and the metadata that belong to link nodes. */
 final class SiteNames {
-    private static final List<String> METADATA =
-            List.of(Site.FAIL_OVER, Site.INSTANCES, Imports.SITE);
-
     private SiteNames() {}
 
     /** Returns whether a name ends in this site or in a known other one. */
     static boolean hasSite(Catalog catalog, String name) {
-        return Site.siteOf(name)
+        return ServiceName.parse(name)
+                .site()
                 .filter(
                         site ->
                                 catalog.home().equals(Optional.of(site))
@@ -33,10 +30,9 @@ final class SiteNames {
                 || it.vips().stream().anyMatch(vip -> hasSite(catalog, vip))) {
             return Optional.of("its name or VIP address ends in the name of a site");
         }
-        return METADATA.stream()
-                .filter(it.instance().metadata()::containsKey)
-                .findFirst()
-                .map(key -> "only link nodes set the metadata " + key);
+        return it.instance().metadata().containsKey(ClientView.SITE)
+                ? Optional.of("only link nodes set the metadata " + ClientView.SITE)
+                : Optional.empty();
     }
 
     /** Returns the registration, or throws a {@link Refusal}. */

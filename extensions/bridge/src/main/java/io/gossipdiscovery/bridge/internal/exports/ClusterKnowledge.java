@@ -2,7 +2,6 @@ package io.gossipdiscovery.bridge.internal.exports;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.readiness.Startup;
-import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.diagnostics.Diagnostics;
 import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.Holding;
@@ -60,7 +59,7 @@ final class ClusterKnowledge {
     private boolean isSiteOfOneNode() {
         return node.self().address().isLoopback()
                 && Stream.concat(node.registered().stream(), node.held().all().stream())
-                        .anyMatch(it -> Site.siteOf(it.service()).isEmpty());
+                        .anyMatch(it -> it.site().isEmpty());
     }
 
     /**

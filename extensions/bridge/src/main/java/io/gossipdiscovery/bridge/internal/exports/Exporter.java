@@ -71,7 +71,7 @@ public final class Exporter implements Handler {
     public Exporter(LinkContext context, List<LinkKeys> keys) {
         this.context = context;
         peers = keys.stream().map(Peer::new).toList();
-        exports = new Exports(context.config().address().map(Ingress::new).orElse(null));
+        exports = new Exports(context.config());
         knowledge = new ClusterKnowledge(context.node());
     }
 

@@ -1,13 +1,15 @@
 package io.gossipdiscovery.bridge.internal.exports;
 
 import io.gossipdiscovery.bridge.internal.link.Groups;
+import io.gossipdiscovery.bridge.internal.link.Ingress;
 import io.gossipdiscovery.bridge.internal.link.SharedMetadata;
-import io.gossipdiscovery.bridge.sites.LinkConfig;
+import io.gossipdiscovery.bridge.internal.link.SiteSettings;
+import io.gossipdiscovery.bridge.internal.link.SiteSettings.LinkSettings;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.routing.Router;
 
@@ -30,6 +32,7 @@ final class Exports {
     private static final int MAX_CACHED = 128;
 
     private final Router router = Router.create().withoutFailOver();
+    private final String home;
     private final @Nullable Ingress ingress;
     private final Map<String, Service> services = new HashMap<>();
     private final Map<List<String>, Cached> cache = new LinkedHashMap<>(16, 0.75f, true);
@@ -52,11 +55,12 @@ final class Exports {
     private record Cached(
             Catalog catalog, List<Route> routes, Groups groups, List<String> tooLarge) {}
 
-    Exports(@Nullable Ingress ingress) {
-        this.ingress = ingress;
+    Exports(SiteSettings settings) {
+        home = settings.name();
+        ingress = settings.address().map(Ingress::new).orElse(null);
     }
 
-    Export of(Catalog catalog, LinkConfig link, List<String> wanted) {
+    Export of(Catalog catalog, LinkSettings link, List<String> wanted) {
         List<String> allowed = new ArrayList<>();
         List<String> notExported = new ArrayList<>();
         for (String name : wanted.stream().distinct().toList()) {
@@ -84,7 +88,8 @@ final class Exports {
 
     /** Another link node may know a site that the settings of this one lack. */
     private static boolean hasSite(String service, Catalog catalog) {
-        return Site.siteOf(service)
+        return ServiceName.parse(service)
+                .site()
                 .filter(site -> catalog.sites().stream().anyMatch(it -> it.name().equals(site)))
                 .isPresent();
     }
@@ -122,7 +127,7 @@ final class Exports {
 
     private Stream<Instance> instances(List<CatalogEntry> entries) {
         if (ingress != null && !entries.isEmpty()) {
-            return Stream.of(ingress.of(entries));
+            return Stream.of(ingress.of(home, entries));
         }
         return entries.stream()
                 .map(CatalogEntry::instance)

@@ -5,13 +5,13 @@ import io.gossipdiscovery.bridge.internal.link.Answer;
 import io.gossipdiscovery.bridge.internal.link.Groups;
 import io.gossipdiscovery.bridge.internal.link.LinkContext;
 import io.gossipdiscovery.bridge.internal.link.LinkCounters.Count;
-import io.gossipdiscovery.bridge.sites.LinkConfig;
+import io.gossipdiscovery.bridge.internal.link.SiteSettings.LinkSettings;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.ServiceName;
 
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +20,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 
 /** Makes the node hold the imports of one site. Used on the event loop. */
@@ -48,14 +48,14 @@ final class Imports {
     private @Nullable Catalog catalog;
     private List<Member> members = List.of();
 
-    Imports(LinkContext context, LinkConfig link, Room room, LocalAddresses localAddresses) {
+    Imports(LinkContext context, LinkSettings link, Room room, LocalAddresses localAddresses) {
         this.context = context;
         this.room = room;
         this.localAddresses = localAddresses;
         node = context.node();
         site = link.site();
-        wanted = ImportCheck.wanted(link);
-        check = new ImportCheck(link, node.self().address().isLoopback());
+        wanted = link.wanted();
+        check = new ImportCheck(link, node.self().address());
         repair = new Repair(site);
     }
 
@@ -150,7 +150,7 @@ final class Imports {
         if (!hold(instance)) {
             node.held().release(instance.key());
             imports.remove(instance.key());
-            withoutRoom.add(Site.withoutSite(instance.key().service()));
+            withoutRoom.add(instance.key().service());
         }
     }
 
@@ -169,29 +169,29 @@ final class Imports {
         add(all, site + " does not export ", answer.notExported());
         add(all, site + " has more instances than a link carries: ", answer.tooLarge());
         add(all, "the link node has no room for ", withoutRoom);
-        add(all, "the link nodes differ in import or fail-over: ", withOtherMark());
+        add(all, "the link nodes differ in import or fail-over: ", withOtherSettings());
         all.addAll(problems);
         return String.join("; ", all);
     }
 
     /** Returns the services that another link node lists with other settings. Its copies count. */
-    private List<String> withOtherMark() {
+    private List<String> withOtherSettings() {
         return wanted.stream()
                 .filter(
                         it ->
-                                node.catalog().all(Site.nameIn(it, site)).stream()
+                                node.catalog().all(ServiceName.inSite(it, site)).stream()
                                         .limit(1)
-                                        .anyMatch(this::hasOtherMark))
+                                        .anyMatch(this::hasOtherSettings))
                 .toList();
     }
 
-    private boolean hasOtherMark(CatalogEntry listed) {
+    private boolean hasOtherSettings(CatalogEntry listed) {
         Instance own = imports.get(listed.instance().key());
-        return own != null
-                && !listed.isOrphan()
-                && !Objects.equals(
-                        own.metadata().get(Site.FAIL_OVER),
-                        listed.instance().metadata().get(Site.FAIL_OVER));
+        return own != null && !listed.isOrphan() && !use(own).equals(use(listed.instance()));
+    }
+
+    private static Optional<List<Boolean>> use(Instance instance) {
+        return instance.remote().map(it -> List.of(it.isListed(), it.isFailover()));
     }
 
     /** Takes the names from the settings, because the other site could send any text. */

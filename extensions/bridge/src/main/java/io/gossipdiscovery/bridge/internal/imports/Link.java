@@ -5,7 +5,7 @@ import io.gossipdiscovery.bridge.internal.link.Failure;
 import io.gossipdiscovery.bridge.internal.link.Groups;
 import io.gossipdiscovery.bridge.internal.link.LinkContext;
 import io.gossipdiscovery.bridge.internal.link.LinkKeys;
-import io.gossipdiscovery.bridge.sites.LinkConfig;
+import io.gossipdiscovery.bridge.internal.link.SiteSettings.LinkSettings;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.model.SiteLink.State;
 import io.gossipdiscovery.spi.BackgroundLog;
@@ -34,11 +34,8 @@ public final class Link {
 
     private static final int MAX_PAUSED_CHANGES = 2000;
 
-    /** Time after which an unchanged record is announced again, in case it was replaced. */
-    private static final long ANNOUNCE_NANOS = Duration.ofSeconds(1).toNanos();
-
     private final LinkContext context;
-    private final LinkConfig config;
+    private final LinkSettings config;
     private final Imports imports;
     private final Poller poller;
 
@@ -46,7 +43,6 @@ public final class Link {
     private @Nullable LinkState state;
 
     private SiteLink report;
-    private long announcedNanos;
     private boolean hasFailed;
 
     private Link(
@@ -57,7 +53,7 @@ public final class Link {
             @Nullable SslContext tls) {
         this.context = context;
         config = keys.link();
-        List<String> wanted = ImportCheck.wanted(config);
+        List<String> wanted = config.wanted();
         imports = new Imports(context, config, room, addresses);
         poller = new Poller(context, keys, wanted, tls, new Results());
         report =
@@ -73,7 +69,7 @@ public final class Link {
 
     /** Creates the links of a node, which share its room. They begin with the first tick. */
     public static List<Link> of(LinkContext context, List<LinkKeys> keys) {
-        Room room = new Room(keys.stream().map(it -> it.link().site()).toList());
+        Room room = new Room();
         LocalAddresses addresses = new LocalAddresses(context.node());
         boolean needsTls =
                 keys.stream()
@@ -91,10 +87,9 @@ public final class Link {
         }
     }
 
-    /** Announces the record. Throws if the node is closed or has no room. */
+    /** Announces the state of the link. Throws if the node is closed or has no room. */
     public void announce() {
         context.node().held().announce(report);
-        announcedNanos = System.nanoTime();
     }
 
     /** Lets the time pass. The polls begin when the node knows the addresses of its own site. */
@@ -109,9 +104,6 @@ public final class Link {
                             && !context.node().diagnostics().isJoining()) {
                         state = new LinkState(report.home(), config.site(), nowNanos);
                         poller.tick(nowNanos);
-                    }
-                    if (nowNanos - announcedNanos > ANNOUNCE_NANOS) {
-                        announce();
                     }
                 });
     }

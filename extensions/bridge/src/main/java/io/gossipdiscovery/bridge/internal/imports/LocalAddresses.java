@@ -2,7 +2,6 @@ package io.gossipdiscovery.bridge.internal.imports;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.link.SharedMetadata;
-import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
@@ -52,11 +51,10 @@ final class LocalAddresses {
             addresses.add(
                     normal(member.id().address().host()) + " " + member.id().address().port());
             member.instances().forEach(it -> addresses.addAll(of(it)));
-            boolean isLinkNode = member.held().stream().anyMatch(HeldInstance::isLink);
             member.held().stream()
-                    .filter(it -> !it.isWithdrawn() && !it.isLink())
+                    .filter(it -> !it.isWithdrawn())
                     .map(HeldInstance::instance)
-                    .filter(it -> !isLinkNode || Site.siteOf(it.service()).isEmpty())
+                    .filter(it -> it.site().isEmpty())
                     .forEach(it -> addresses.addAll(of(it)));
         }
         return addresses;
@@ -81,20 +79,6 @@ final class LocalAddresses {
         } catch (NumberFormatException e) {
             return text;
         }
-    }
-
-    /** Returns whether a host means another machine for each caller, or none. Does no look-up. */
-    static boolean isRelative(String host) {
-        String name = normal(host);
-        InetAddress address = NetUtil.createInetAddressFromIpAddressString(name);
-        if (address == null) {
-            return name.matches(
-                    "(.*\\.)?localhost|localhost\\.localdomain|ip6-(localhost|loopback)");
-        }
-        return address.isLoopbackAddress()
-                || address.isLinkLocalAddress()
-                || address.isAnyLocalAddress()
-                || address.isMulticastAddress();
     }
 
     /** Gives the spellings of a host one form. An IPv4 address inside IPv6 becomes IPv4. */

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -74,7 +75,7 @@ final class Repair {
                         boolean isRight =
                                 listed.equals(imports.get(listed.key()))
                                         ? view.isHeldHere.test(listed.key())
-                                        : confirmed.contains(listed) || !isFromLink(entry, it);
+                                        : confirmed.contains(listed);
                         if (isRight) {
                             wrong.remove(listed.key());
                         } else {
@@ -87,19 +88,11 @@ final class Repair {
         return wrong;
     }
 
-    /** Any application may give itself a name that ends in a site. A link leaves it alone. */
-    private static boolean isFromLink(CatalogEntry entry, Site site) {
-        return entry.isOrphan()
-                || entry.isHeld()
-                        && site.links().stream().anyMatch(it -> it.node().equals(entry.node()));
-    }
-
     private Set<Instance> heldByLinkedNodes(Site it, List<Member> members) {
         Set<NodeId> linked = new HashSet<>();
         it.links().stream()
                 .filter(link -> link.isReplying() && link.report().state() == SiteLink.State.LINKED)
                 .forEach(link -> linked.add(link.node()));
-        String ending = Site.nameIn("", site);
         Set<Instance> held = new HashSet<>();
         members.stream()
                 .skip(1)
@@ -107,7 +100,7 @@ final class Repair {
                 .flatMap(member -> member.held().stream())
                 .filter(copy -> !copy.isWithdrawn())
                 .map(HeldInstance::instance)
-                .filter(instance -> instance.service().endsWith(ending))
+                .filter(instance -> instance.site().equals(Optional.of(site)))
                 .forEach(held::add);
         return held;
     }

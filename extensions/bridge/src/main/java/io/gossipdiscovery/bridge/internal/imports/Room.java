@@ -1,9 +1,8 @@
 package io.gossipdiscovery.bridge.internal.imports;
 
-import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.spi.node.Instances;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -19,14 +18,8 @@ import java.util.stream.Collectors;
  * thread-safe.
  */
 final class Room {
-    /** What a node can hold. See {@link io.gossipdiscovery.catalog.HeldInstances#hold}. */
-    private static final Size NODE = new Size(2048, 440 * 1024);
-
-    /** Bytes that stay free for the record of each link, with the longest problem. */
-    private static final int RECORD_BYTES = 512;
-
-    /** Bytes of a held instance besides its texts, at most. */
-    private static final int FIXED_BYTES = 16;
+    /** What a node can hold. */
+    private static final Size NODE = new Size(Instances.MAX_HELD, Instances.MAX_HELD_BYTES);
 
     private final Map<String, Size> used = new HashMap<>();
 
@@ -41,7 +34,8 @@ final class Room {
         static final Size ZERO = new Size(0, 0);
 
         static Size of(Collection<Instance> instances) {
-            return new Size(instances.size(), instances.stream().mapToInt(Room::bytes).sum());
+            return new Size(
+                    instances.size(), instances.stream().mapToInt(Instances::heldBytes).sum());
         }
 
         Size minus(Size other) {
@@ -51,10 +45,6 @@ final class Room {
         boolean fits(Size room) {
             return count == 0 || count <= room.count && bytes <= room.bytes;
         }
-    }
-
-    Room(List<String> sites) {
-        sites.forEach(site -> used.put(site, Size.ZERO));
     }
 
     /**
@@ -71,8 +61,8 @@ final class Room {
             Map<String, List<Instance>> services,
             Set<Instance.Key> before,
             List<Instance> held) {
-        List<Instance> others = held.stream().filter(it -> !isImport(it)).toList();
-        Size room = NODE.minus(Size.of(others)).minus(new Size(0, used.size() * RECORD_BYTES));
+        List<Instance> others = held.stream().filter(it -> it.site().isEmpty()).toList();
+        Size room = NODE.minus(Size.of(others));
         Map<String, List<Instance>> waiting = fitAlone(services, room);
         used.put(site, Size.ZERO);
         for (Size it : used.values()) {
@@ -83,8 +73,7 @@ final class Room {
                 before.stream()
                         .collect(
                                 Collectors.groupingBy(
-                                        it -> Site.withoutSite(it.service()),
-                                        Collectors.counting()));
+                                        Instance.Key::service, Collectors.counting()));
         for (Map.Entry<String, List<Instance>> it : waiting.entrySet()) {
             List<Instance> all = it.getValue();
             all.sort(Comparator.comparing(instance -> !before.contains(instance.key())));
@@ -128,22 +117,5 @@ final class Room {
 
     void free(String site) {
         used.put(site, Size.ZERO);
-    }
-
-    private boolean isImport(Instance instance) {
-        return Site.siteOf(instance.service()).filter(used::containsKey).isPresent();
-    }
-
-    private static int bytes(Instance it) {
-        int bytes = bytes(it.service()) + bytes(it.id()) + bytes(it.host()) + bytes(it.version());
-        for (Map.Entry<String, String> entry : it.metadata().entrySet()) {
-            bytes += bytes(entry.getKey()) + bytes(entry.getValue());
-        }
-        return FIXED_BYTES + bytes;
-    }
-
-    private static int bytes(String text) {
-        int length = text.getBytes(StandardCharsets.UTF_8).length;
-        return length + (length < 128 ? 1 : 2);
     }
 }

@@ -1,6 +1,7 @@
 package io.gossipdiscovery.bridge.internal.link;
 
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.spi.node.Instances;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +26,7 @@ public final class Groups {
     public static final int MAX_BYTES = 512 * 1024;
 
     /** Maximum number of instances in all groups, with the same effect. */
-    public static final int MAX_INSTANCES = 2048;
+    public static final int MAX_INSTANCES = Instances.MAX_HELD;
 
     public static final Groups EMPTY = new Groups(Collections.nCopies(COUNT, Group.EMPTY));
 
@@ -60,7 +61,7 @@ public final class Groups {
             CRC32 crc = new CRC32();
             crc.update(instance.key().toString().getBytes(StandardCharsets.UTF_8));
             group = (int) (crc.getValue() % COUNT);
-            bytes = Group.encode(instance);
+            bytes = Instances.encode(instance);
         }
 
         public int size() {

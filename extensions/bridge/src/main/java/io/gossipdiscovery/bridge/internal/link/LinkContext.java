@@ -1,7 +1,6 @@
 package io.gossipdiscovery.bridge.internal.link;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.bridge.sites.SitesConfig;
 import io.netty.channel.EventLoop;
 
 import java.util.concurrent.Executor;
@@ -14,7 +13,7 @@ import java.util.concurrent.Executor;
  */
 public record LinkContext(
         GossipDiscovery node,
-        SitesConfig config,
+        SiteSettings config,
         EventLoop loop,
         Executor lookUps,
         LinkCounters counters) {}

@@ -1,7 +1,8 @@
 package io.gossipdiscovery.bridge.internal.link;
 
 import io.gossipdiscovery.bridge.BridgeSettingException;
-import io.gossipdiscovery.bridge.sites.LinkConfig;
+import io.gossipdiscovery.bridge.internal.link.SiteSettings.LinkSettings;
+import io.gossipdiscovery.config.SecurityConfig;
 import io.gossipdiscovery.spi.BackgroundLog;
 
 import org.slf4j.Logger;
@@ -11,6 +12,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
@@ -24,7 +26,7 @@ public final class LinkKeys {
     private static final int MAX_FILE_BYTES = 4096;
 
     private final String home;
-    private final LinkConfig link;
+    private final LinkSettings link;
     private volatile Ciphers ciphers;
     private boolean isBroken;
 
@@ -37,13 +39,52 @@ public final class LinkKeys {
             LinkCipher ownAnswers) {}
 
     /** Reads the file, or throws a {@link BridgeSettingException}. */
-    public LinkKeys(String home, LinkConfig link) {
+    public LinkKeys(String home, LinkSettings link) {
         this.home = home;
         this.link = link;
         ciphers = derive(read());
     }
 
-    public LinkConfig link() {
+    /**
+     * Reads the keys of all links. Another site must get neither the key of this cluster nor of a
+     * third site.
+     */
+    public static List<LinkKeys> readAll(SiteSettings config, SecurityConfig cluster) {
+        List<byte[]> clusterKeys = clusterKeys(cluster);
+        List<LinkKeys> all = new ArrayList<>();
+        for (LinkSettings link : config.links()) {
+            LinkKeys keys = new LinkKeys(config.name(), link);
+            if (keys.hasAnyOf(clusterKeys)) {
+                throw shared(link, "this cluster");
+            }
+            for (LinkKeys other : all) {
+                if (keys.hasAnyOf(other.ciphers().secrets())) {
+                    throw shared(link, "the link to " + other.link().site());
+                }
+            }
+            all.add(keys);
+        }
+        return List.copyOf(all);
+    }
+
+    private static BridgeSettingException shared(LinkSettings link, String owner) {
+        return new BridgeSettingException(
+                "{key-file} of the link to %s has a key of %s. Give each pair of sites a key of its own: openssl rand -base64 32"
+                        .formatted(link.site(), owner));
+    }
+
+    private static List<byte[]> clusterKeys(SecurityConfig cluster) {
+        try {
+            return decode(
+                    cluster.keyFile().isBlank()
+                            ? cluster.keys()
+                            : lines(Path.of(cluster.keyFile())));
+        } catch (IOException e) {
+            return List.of(); // the node warns of that file itself
+        }
+    }
+
+    public LinkSettings link() {
         return link;
     }
 
@@ -52,7 +93,7 @@ public final class LinkKeys {
     }
 
     /** Returns whether one of these secrets is a key of this link. */
-    public boolean hasAnyOf(List<byte[]> others) {
+    private boolean hasAnyOf(List<byte[]> others) {
         return ciphers.secrets.stream()
                 .anyMatch(mine -> others.stream().anyMatch(it -> Arrays.equals(it, mine)));
     }

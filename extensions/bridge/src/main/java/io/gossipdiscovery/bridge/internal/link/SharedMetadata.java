@@ -13,7 +13,8 @@ public final class SharedMetadata {
             Pattern.compile(
                     String.join(
                             "|",
-                            // fail-over, and the id by which a migration joins two instances
+                            // the number of instances that a service needs, and the id by which a
+                            // migration joins two instances
                             "gossip[._-].*",
                             // where monitors connect, and with which password
                             "(management|prometheus|health|jmx)[._-].*",

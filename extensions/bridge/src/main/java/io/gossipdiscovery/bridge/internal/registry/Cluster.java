@@ -7,20 +7,16 @@ import io.gossipdiscovery.diagnostics.EndedInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.spi.node.Instances;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /** Tells the {@link Registry} what other nodes do. Not thread-safe. */
 public final class Cluster {
-    // What one node can hold, see HeldInstances.
-    private static final int MAX_CLIENTS = 2048;
-    private static final int MAX_BYTES = 440 * 1024;
-
     private final GossipDiscovery node;
     private @Nullable Catalog counted;
     private boolean isFull;
@@ -43,20 +39,11 @@ public final class Cluster {
         Catalog catalog = node.catalog();
         if (catalog != counted) {
             List<CatalogEntry> all = clients(catalog);
-            int bytes = all.stream().mapToInt(it -> size(it.instance())).sum();
-            isFull = all.size() >= MAX_CLIENTS || bytes >= MAX_BYTES;
+            int bytes = all.stream().mapToInt(it -> Instances.heldBytes(it.instance())).sum();
+            isFull = all.size() >= Instances.MAX_HELD || bytes >= Instances.MAX_HELD_BYTES;
             counted = catalog;
         }
         return isFull;
-    }
-
-    /** Returns about the bytes that a node needs for a held instance. */
-    private static int size(Instance it) {
-        int bytes = 14 + it.service().length() + it.id().length() + it.host().length();
-        for (Map.Entry<String, String> entry : it.metadata().entrySet()) {
-            bytes += 3 + entry.getKey().length() + entry.getValue().length();
-        }
-        return bytes;
     }
 
     List<CatalogEntry> clients(String service) {

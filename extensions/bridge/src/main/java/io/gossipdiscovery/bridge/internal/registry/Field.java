@@ -1,6 +1,8 @@
 package io.gossipdiscovery.bridge.internal.registry;
 
+import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.spi.node.Instances;
 
 import java.util.Map;
 
@@ -90,6 +92,14 @@ public enum Field {
             return stored;
         }
         return stored.replace("//*/", "//" + authority(instance) + "/").replace("/**", "/*");
+    }
+
+    /** Returns whether a value leads only to a host that the node at an address may use. */
+    boolean allows(String value, Address node) {
+        if (this == IP) {
+            return Instances.isAllowedHost(value, node);
+        }
+        return !isUrl() || value.isEmpty() || Instances.isAllowedUrl(value, node);
     }
 
     private boolean isUrl() {

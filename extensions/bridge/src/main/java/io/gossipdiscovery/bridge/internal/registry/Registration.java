@@ -1,6 +1,7 @@
 package io.gossipdiscovery.bridge.internal.registry;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -68,6 +69,21 @@ public record Registration(Instance instance, Map<Field, String> fields) {
                             : field.lengthen(value, instance));
         }
         return new Registration(instance, fields);
+    }
+
+    /**
+     * Returns this registration with the usual value in place of each IP address or URL that the
+     * node would not accept as the host of an instance. The usual values lead to the instance's own
+     * host, which the node has checked.
+     */
+    public Registration withAllowedAddresses(Address node) {
+        Map<Field, String> allowed = new EnumMap<>(Field.class);
+        for (Field field : Field.values()) {
+            String value = get(field);
+            String usual = field.usual(instance, allowed);
+            allowed.put(field, value.equals(usual) || field.allows(value, node) ? value : usual);
+        }
+        return new Registration(instance, allowed);
     }
 
     public Instance.Key key() {

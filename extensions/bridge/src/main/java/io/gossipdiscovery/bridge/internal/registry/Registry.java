@@ -8,6 +8,7 @@ import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spi.BackgroundLog;
+import io.gossipdiscovery.spi.node.Instances;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -17,6 +18,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -61,9 +63,10 @@ public final class Registry {
      * Registers a client. As in Eureka, a registration that arrives after a newer one only renews
      * that.
      *
-     * @throws IllegalArgumentException if the registration is too large
+     * @throws IllegalArgumentException if the registration is too large, or its host is not allowed
      */
-    public Lease register(Registration next) {
+    public Lease register(Registration sent) {
+        Registration next = checked(sent);
         Registration earlier = find(next.key());
         if (earlier == null && cluster.isFull()) {
             throw full("one bridge could not take over more clients than all have together");
@@ -106,10 +109,10 @@ public final class Registry {
     /**
      * Replaces a registration in the name of an operator.
      *
-     * @throws IllegalArgumentException if the registration is too large
+     * @throws IllegalArgumentException if the registration is too large, or its host is not allowed
      */
     public void change(Registration changed) {
-        put(changed);
+        put(checked(changed));
     }
 
     /** Removes an instance from all bridges. Returns whether it was registered. */
@@ -127,12 +130,13 @@ public final class Registry {
      *
      * @param before what that server listed the last time. If nothing has changed, a client that
      *     has ended here does not come back: the server may list it for a long time
-     * @throws IllegalArgumentException if the registration is too large
+     * @throws IllegalArgumentException if the registration is too large, or its host is not allowed
      */
-    public void copy(Registration listed, @Nullable Instance before) {
+    public void copy(Registration sent, @Nullable Instance before) {
+        Registration listed = checked(sent);
         Registration known = find(listed.key());
         long ahead = known == null ? 1 : listed.number(Field.DIRTY) - known.number(Field.DIRTY);
-        boolean isNews = before == null ? ahead > 0 : ahead >= 0 && !listed.pack().equals(before);
+        boolean isNews = before == null ? ahead > 0 : ahead >= 0 && !sent.pack().equals(before);
         Lease old = leases.get(listed.key());
         boolean isOnlyCopied = old == null || old.isOnlyCopied;
         Lease lease;
@@ -161,7 +165,7 @@ public final class Registry {
         Lease lease = leases.get(key);
         Instance known =
                 lease != null && isCurrent(lease) ? lease.instance() : cluster.heldByOthers(key);
-        return known == null ? null : Registration.unpack(known);
+        return known == null ? null : unpack(known);
     }
 
     /** Returns the registration of a client that is listed as a member instead. */
@@ -176,7 +180,7 @@ public final class Registry {
             if (entry.isOrphan()) {
                 Lease lease = leases.get(theirs.key());
                 if (lease == null || !isCurrent(lease)) {
-                    ifPossible(() -> put(Registration.unpack(theirs), theirs));
+                    ifPossible(() -> put(unpack(theirs), theirs));
                 }
             } else if (!entry.node().equals(node.self()) && leases.containsKey(theirs.key())) {
                 keepIfNewer(leases.get(theirs.key()), theirs);
@@ -241,6 +245,27 @@ public final class Registry {
                     isRefused ? "refuses connections" : "does not reply");
         }
         ifPossible(() -> apply(lease));
+    }
+
+    /** Applies the node's rule for hosts to what a client has sent. */
+    private Registration checked(Registration sent) {
+        Optional<String> problem = Instances.hostProblem(sent.instance(), node.self().address());
+        if (problem.isPresent()) {
+            throw new IllegalArgumentException(problem.get());
+        }
+        Registration allowed = sent.withAllowedAddresses(node.self().address());
+        if (!allowed.equals(sent) && counters.add(Count.EUREKA_REWRITTEN) == 1) {
+            log.warn(
+                    "{} has registered an IP address or a URL that is invalid, or is a loopback, link-local or multicast address. The bridge lists its host {} instead. Further cases are only counted",
+                    sent.instance().name(),
+                    sent.instance().host());
+        }
+        return allowed;
+    }
+
+    /** Reads a registration from the catalog, where any member could have put it. */
+    private Registration unpack(Instance packed) {
+        return Registration.unpack(packed).withAllowedAddresses(node.self().address());
     }
 
     private Lease put(Registration registration) {

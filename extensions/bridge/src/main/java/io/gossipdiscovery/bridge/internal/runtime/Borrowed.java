@@ -67,12 +67,15 @@ public final class Borrowed {
         }
     }
 
-    /** Returns the names of an instance. An import such as {@code orders--us} has none. */
-    public List<String> of(CatalogEntry entry) {
+    /**
+     * Returns the further names of an instance. An import has none if the client has asked for a
+     * name such as {@code orders--us}.
+     */
+    public List<String> of(String askedName, CatalogEntry entry) {
         if (entry.site().isEmpty()) {
             return namesOf.apply(entry.instance());
         }
-        Names names = services.get(entry.instance().key().service());
+        Names names = services.get(askedName.toLowerCase(Locale.ROOT));
         return names == null ? List.of() : names.common;
     }
 }

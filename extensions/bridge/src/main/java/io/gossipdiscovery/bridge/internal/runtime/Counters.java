@@ -14,6 +14,10 @@ public final class Counters {
         EUREKA_EXPIRED,
         /** Instances for which the node had no room. */
         EUREKA_FULL,
+        /**
+         * Registrations in which an IP address or a URL was replaced, because it was not allowed.
+         */
+        EUREKA_REWRITTEN,
         /** Instances that were removed because their port refused. */
         PROBE_REFUSED,
         /** Instances that were removed because their port did not reply. */

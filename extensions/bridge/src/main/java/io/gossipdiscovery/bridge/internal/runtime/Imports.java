@@ -1,20 +1,14 @@
 package io.gossipdiscovery.bridge.internal.runtime;
 
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.spi.node.ClientView;
 
-import java.util.HashMap;
 import java.util.LinkedHashSet;
-import java.util.Map;
 import java.util.Set;
 
 /** What all APIs do with the instances of other sites. */
 public final class Imports {
-    /** Metadata key for the other site in which an instance runs, as in the starter. */
-    public static final String SITE = "gossip.site";
-
     private Imports() {}
 
     /** Returns the listed services, and the imports that the catalog does not list. */
@@ -24,22 +18,17 @@ public final class Imports {
         return names;
     }
 
-    /**
-     * Returns the instance that clients see. If it runs in another site, it names that site, also
-     * in its zone: a zone there is not the client's zone of the same name.
-     */
-    public static Instance shown(CatalogEntry entry) {
-        if (entry.site().isEmpty()) {
-            return entry.instance();
+    /** Returns an instance with the id and the metadata of its {@link ClientView}. */
+    public static Instance shown(String askedName, Instance instance) {
+        if (instance.site().isEmpty()) {
+            return instance;
         }
-        String site = entry.site().get();
-        Map<String, String> metadata = new HashMap<>(entry.instance().metadata());
-        metadata.put(SITE, site);
-        metadata.computeIfPresent("zone", (key, zone) -> Site.nameIn(zone, site));
+        ClientView view = ClientView.of(askedName, instance);
+        Instance named = instance.withId(view.id());
         try {
-            return entry.instance().withMetadata(metadata);
+            return named.withMetadata(view.metadata());
         } catch (IllegalArgumentException e) {
-            return entry.instance(); // its metadata is full
+            return named; // its metadata is full
         }
     }
 }

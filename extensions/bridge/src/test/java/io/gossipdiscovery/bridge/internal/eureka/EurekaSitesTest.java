@@ -17,7 +17,6 @@ import io.gossipdiscovery.bridge.BridgeConfig;
 import io.gossipdiscovery.bridge.internal.registry.Cluster;
 import io.gossipdiscovery.bridge.internal.runtime.ServedNode;
 import io.gossipdiscovery.bridge.internal.runtime.TwoSites;
-import io.gossipdiscovery.catalog.Site;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -102,7 +101,7 @@ class EurekaSitesTest {
         JsonObject vip = spring("cart", "a", "127.0.0.4", 80);
         vip.addProperty("vipAddress", "cart,ledger--us");
         JsonObject metadata = spring("cart", "a", "127.0.0.4", 80);
-        metadata.getAsJsonObject("metadata").addProperty(Site.FAIL_OVER, "only");
+        metadata.getAsJsonObject("metadata").addProperty("gossip.site", "us");
 
         assertThat(
                         List.of(
@@ -116,10 +115,7 @@ class EurekaSitesTest {
                                         body(spring("orders--eu", "a", "127.0.0.4", 80))),
                                 send(bridge, "POST apps/CART", body(vip)),
                                 send(bridge, "POST apps/CART", body(metadata)),
-                                send(
-                                        bridge,
-                                        "PUT apps/ORDERS/one/metadata?gossip.fail-over=only",
-                                        ""),
+                                send(bridge, "PUT apps/ORDERS/one/metadata?gossip.site=us", ""),
                                 send(bridge, "PUT apps/LEDGER--US/ledger", ""),
                                 send(bridge, "PUT apps/LEDGER--US/ledger/status?value=DOWN", ""),
                                 send(bridge, "DELETE apps/LEDGER--US/ledger", "")))

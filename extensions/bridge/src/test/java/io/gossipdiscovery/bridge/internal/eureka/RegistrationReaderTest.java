@@ -79,7 +79,7 @@ class RegistrationReaderTest {
                 "{leaseInfo: []}               | 'leaseInfo' must be an object",
                 "{metadata: {a: {}}}           | in place of a text",
                 "{metadata: {_eureka: 'ip=1'}} | needs the metadata _eureka for itself",
-                "{instanceId: '\\ud800'}       | no valid Unicode",
+                "{instanceId: '\\ud800'}       | not valid Unicode",
             })
     void aWrongRegistrationNamesItsFault(String changes, String reason) {
         assertThatIllegalArgumentException()

@@ -3,7 +3,8 @@ package io.gossipdiscovery.bridge.internal.imports;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.bridge.internal.link.Groups;
-import io.gossipdiscovery.bridge.sites.LinkConfig;
+import io.gossipdiscovery.bridge.internal.link.SiteSettings.LinkSettings;
+import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 
 import org.junit.jupiter.api.Test;
@@ -19,13 +20,16 @@ import java.util.Set;
 /** The other site has a valid key, and lies. */
 class ImportCheckTest {
     private static final Instance ORDERS = Instance.of("orders", "1", "10.1.0.1", 80);
+    private static final Instance.Remote LISTED = new Instance.Remote("us", true, false, 0);
     private static final Instance LOCAL =
             Instance.of("payments", "1", "10.0.0.1", 80)
                     .withMetadata(Map.of("management.port", "81"));
 
     private static ImportCheck.Result check(Instance sent) {
-        LinkConfig link = LinkConfig.of("us", Path.of("key")).withImport(List.of("orders"));
-        return new ImportCheck(link, false)
+        LinkSettings link =
+                new LinkSettings(
+                        "us", Path.of("key"), List.of(), List.of(), List.of("orders"), List.of());
+        return new ImportCheck(link, Address.parse("10.0.0.2:7946"))
                 .check(
                         Groups.of(List.of(new Groups.Entry(sent))),
                         Set.copyOf(LocalAddresses.of(LOCAL)));
@@ -40,10 +44,10 @@ class ImportCheckTest {
 
     @Test
     void metadataThatActsOnOtherThingsIsRemoved() {
-        Map<String, String> metadata = new HashMap<>(Map.of("team", "a", "gossip.instances", "-1"));
+        Map<String, String> metadata = new HashMap<>(Map.of("team", "a"));
         for (String name :
                 List.of(
-                        "gossip.fail-over",
+                        "gossip.site",
                         "gossip.min-instances",
                         "gossip-id",
                         "management.address",
@@ -56,12 +60,19 @@ class ImportCheckTest {
         }
 
         assertThat(check(ORDERS.withMetadata(metadata)).services().get("orders"))
-                .containsExactly(
-                        ORDERS.withService("orders--us").withMetadata(Map.of("team", "a")));
+                .containsExactly(ORDERS.withRemote(LISTED).withMetadata(Map.of("team", "a")));
+    }
+
+    @Test
+    void theOtherSiteChoosesNeitherItsNameNorHowItsInstancesAreUsed() {
+        Instance sent = ORDERS.withRemote(new Instance.Remote("ap", false, true, 9));
+
+        assertThat(check(sent).services().get("orders"))
+                .containsExactly(ORDERS.withRemote(new Instance.Remote("us", true, false, 9)));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"payments", "orders--ap", "links.invalid"})
+    @ValueSource(strings = {"payments", "orders--ap"})
     void otherServicesAreLeftOut(String service) {
         assertLeftOut(ORDERS.withService(service), "not wanted");
     }
@@ -77,11 +88,13 @@ class ImportCheckTest {
                 "::",
                 "169.254.169.254",
                 "fe80::1",
+                "224.0.0.1",
+                "localhost6",
                 "LocalHost.",
                 "a.localhost"
             })
     void hostsThatMeanTheCallerAreLeftOut(String host) {
-        assertLeftOut(ORDERS.withHost(host), "loopback or link-local");
+        assertLeftOut(ORDERS.withHost(host), "loopback, link-local or multicast");
     }
 
     @Test

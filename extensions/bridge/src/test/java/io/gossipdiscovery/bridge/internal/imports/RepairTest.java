@@ -20,7 +20,9 @@ import java.util.List;
 import java.util.Map;
 
 class RepairTest {
-    private static final Instance ORDERS = Instance.of("orders--us", "1", "192.0.2.1", 80);
+    private static final Instance ORDERS =
+            Instance.of("orders", "1", "192.0.2.1", 80)
+                    .withRemote(new Instance.Remote("us", true, false, 0));
     private static final long DELAY = Repair.DELAY.toNanos();
 
     private final Nodes nodes = new Nodes();

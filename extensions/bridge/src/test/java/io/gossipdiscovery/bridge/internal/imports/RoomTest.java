@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 class RoomTest {
-    private final Room room = new Room(List.of("us", "ap"));
+    private final Room room = new Room();
 
     /** Divides the room for the services s0, s1 and so on, which have these sizes. */
     private Room.Share divide(String site, Set<Instance.Key> before, int... sizes) {
@@ -29,7 +29,12 @@ class RoomTest {
             services.put(
                     name,
                     IntStream.range(0, size)
-                            .mapToObj(i -> Instance.of(name + "--" + site, "i" + i, "host", 80))
+                            .mapToObj(
+                                    i ->
+                                            Instance.of(name, "i" + i, "host", 80)
+                                                    .withRemote(
+                                                            new Instance.Remote(
+                                                                    site, true, false, 0)))
                             .toList());
         }
         return room.divide(site, services, before, List.of());
@@ -64,10 +69,12 @@ class RoomTest {
         List<String> sites = IntStream.range(0, 64).mapToObj(i -> "s".repeat(30) + i).toList();
         Map<String, List<Instance>> services = new LinkedHashMap<>();
         for (int i = 0; i < 2000; i++) {
-            Instance it = Instance.of("s" + i + "--" + sites.get(0), "id", "host", 65535);
+            Instance it =
+                    Instance.of("s" + i, "id", "host", 65535)
+                            .withRemote(new Instance.Remote(sites.get(0), true, false, 0));
             services.put("s" + i, List.of(it.withMetadata(Map.of("a", "ä".repeat(100)))));
         }
-        Room.Share share = new Room(sites).divide(sites.get(0), services, Set.of(), List.of());
+        Room.Share share = new Room().divide(sites.get(0), services, Set.of(), List.of());
 
         assertThat(share.imports()).hasSizeBetween(1500, 1999);
         try (GossipDiscovery node = GossipDiscovery.start(GossipConfig.local())) {

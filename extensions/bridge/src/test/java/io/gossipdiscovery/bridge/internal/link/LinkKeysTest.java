@@ -3,7 +3,7 @@ package io.gossipdiscovery.bridge.internal.link;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gossipdiscovery.bridge.sites.LinkConfig;
+import io.gossipdiscovery.bridge.internal.link.SiteSettings.LinkSettings;
 import io.gossipdiscovery.spi.BackgroundLog;
 
 import org.junit.jupiter.api.Test;
@@ -27,7 +27,14 @@ class LinkKeysTest {
 
     private LinkKeys keys(String home, String site) throws IOException {
         return new LinkKeys(
-                home, LinkConfig.of(site, Files.writeString(folder.resolve(home), OLD)));
+                home,
+                new LinkSettings(
+                        site,
+                        Files.writeString(folder.resolve(home), OLD),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of()));
     }
 
     private static void assertLinked(LinkKeys from, LinkKeys to) throws Failure.Found {

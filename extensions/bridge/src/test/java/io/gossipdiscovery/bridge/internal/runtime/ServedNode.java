@@ -81,7 +81,7 @@ public final class ServedNode implements AutoCloseable {
         for (Instance instance : instances) {
             await(
                     () ->
-                            node.catalog().all(instance.service()).stream()
+                            node.catalog().all(instance.qualifiedService()).stream()
                                     .anyMatch(it -> it.instance().equals(instance)));
         }
     }

@@ -1,6 +1,5 @@
 package io.gossipdiscovery.bridge.internal.runtime;
 
-import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
 
@@ -15,11 +14,10 @@ public final class TwoSites {
 
     /** Gets calls to orders, and is not listed by its name. Has what belongs to its own site. */
     public static final Instance ORDERS_IN_US =
-            Instance.of("orders--us", "far", "127.0.1.1", 80)
+            Instance.of("orders", "far", "127.0.1.1", 80)
+                    .withRemote(new Instance.Remote("us", false, true, 0))
                     .withMetadata(
                             Map.of(
-                                    Site.FAIL_OVER,
-                                    Site.UNLISTED,
                                     "zone",
                                     "a",
                                     "tag.0",
@@ -30,7 +28,8 @@ public final class TwoSites {
                                     "vip=theirs"));
 
     public static final Instance LEDGER_IN_US =
-            Instance.of("ledger--us", "ledger", "127.0.1.2", 80)
+            Instance.of("ledger", "ledger", "127.0.1.2", 80)
+                    .withRemote(new Instance.Remote("us", true, false, 0))
                     .withMetadata(
                             Map.of(
                                     "tag.0",
@@ -47,8 +46,9 @@ public final class TwoSites {
 
     /** Returns the ingress of us for orders. */
     public static Instance ingress(int instances) {
-        return ORDERS_IN_US.withMetadata(
-                Map.of(Site.FAIL_OVER, Site.UNLISTED, Site.INSTANCES, "" + instances));
+        return ORDERS_IN_US
+                .withMetadata(Map.of())
+                .withRemote(new Instance.Remote("us", false, true, instances));
     }
 
     /** Returns when the catalog has the link and the instances. */

@@ -9,10 +9,9 @@ import io.gossipdiscovery.bridge.internal.imports.Link;
 import io.gossipdiscovery.bridge.internal.link.LinkContext;
 import io.gossipdiscovery.bridge.internal.link.LinkCounters;
 import io.gossipdiscovery.bridge.internal.link.LinkKeys;
+import io.gossipdiscovery.bridge.internal.link.SiteSettings;
 import io.gossipdiscovery.bridge.internal.runtime.Counters;
 import io.gossipdiscovery.bridge.internal.runtime.Ports;
-import io.gossipdiscovery.bridge.sites.Links;
-import io.gossipdiscovery.bridge.sites.SitesConfig;
 import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.spi.BackgroundLog;
 import io.netty.channel.ChannelFuture;
@@ -34,9 +33,15 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Wires the parts of the links together, and starts and stops them. */
-public final class RunningLinks implements Links {
-    private static final Logger log = BackgroundLog.getLogger(RunningLinks.class);
+/**
+ * Makes a node a link node, which exports services to other sites and imports theirs. Every node of
+ * the cluster then has the state of the links in {@code catalog().sites()}.
+ *
+ * <p>Thread-safe. All links run on one daemon thread. Other daemon threads read the key files and
+ * look names up.
+ */
+public final class LinkNode implements AutoCloseable {
+    private static final Logger log = BackgroundLog.getLogger(LinkNode.class);
 
     /** Time between two looks at the state of each link. */
     private static final long TICK_MILLIS = 100;
@@ -73,15 +78,21 @@ public final class RunningLinks implements Links {
     private volatile @Nullable InetSocketAddress address;
     private volatile @Nullable Subscription watch;
 
-    private RunningLinks(GossipDiscovery node, SitesConfig config) {
+    private LinkNode(GossipDiscovery node, SiteSettings config) {
         lookUps.allowCoreThreadTimeOut(true);
         context = new LinkContext(node, config, thread.next(), lookUps, new LinkCounters());
     }
 
-    public static Links start(GossipDiscovery node, SitesConfig config) {
-        SitesCheck.check(config);
-        List<LinkKeys> keys = SitesCheck.readKeys(config, node.config().security());
-        RunningLinks links = new RunningLinks(node, config);
+    /**
+     * Starts the links, and returns when the port is open. Does not wait for another site.
+     *
+     * @throws io.gossipdiscovery.bridge.BridgeSettingException if a key file is wrong or the port
+     *     is in use
+     * @throws IllegalStateException if the node has left or is closed
+     */
+    public static LinkNode start(GossipDiscovery node, SiteSettings config) {
+        List<LinkKeys> keys = LinkKeys.readAll(config, node.config().security());
+        LinkNode links = new LinkNode(node, config);
         try {
             links.open(keys);
             return links;
@@ -143,16 +154,20 @@ public final class RunningLinks implements Links {
         context.loop().scheduleWithFixedDelay(task, 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    @Override
+    /** Returns the address that other sites poll, or empty if this node does not listen. */
     public Optional<InetSocketAddress> address() {
         return Optional.ofNullable(address);
     }
 
-    @Override
+    /** Returns the counters of polls and of refused input by name. */
     public SortedMap<String, Long> counters() {
         return context.counters().snapshot();
     }
 
+    /**
+     * Closes the port, and announces that the links are silent. The node keeps the imports, so that
+     * they outlive it. A second call does nothing.
+     */
     @Override
     public void close() {
         if (isClosed.getAndSet(true)) {

@@ -1,11 +1,9 @@
-package io.gossipdiscovery.bridge.internal.exports;
+package io.gossipdiscovery.bridge.internal.link;
 
 import io.gossipdiscovery.bridge.BridgeSettingException;
-import io.gossipdiscovery.bridge.internal.link.SharedMetadata;
 import io.gossipdiscovery.bridge.internal.registry.Field;
 import io.gossipdiscovery.bridge.internal.registry.Registration;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.Instance;
 
 import java.util.List;
@@ -60,8 +58,12 @@ public final class Ingress {
         return Instance.of(service, "ingress", name, port).withSecure(isSecure);
     }
 
-    /** Returns the entry for some instances, with the facts on which all of them agree. */
-    Instance of(List<CatalogEntry> entries) {
+    /**
+     * Returns the entry for some instances, with the facts on which all of them agree.
+     *
+     * @param site the name of this site
+     */
+    public Instance of(String site, List<CatalogEntry> entries) {
         List<Instance> all = entries.stream().map(CatalogEntry::instance).toList();
         Instance first = all.get(0);
         Map<String, String> metadata = SharedMetadata.of(first.metadata());
@@ -78,13 +80,15 @@ public final class Ingress {
                 .allMatch(it -> it.metadata().getOrDefault(SCHEME, "").matches("(?i)grpcs?"))) {
             metadata.put(SCHEME, isSecure ? "grpcs" : "grpc");
         }
-        metadata.put(Site.INSTANCES, String.valueOf(rounded(all.size())));
         boolean hasOneVersion = all.stream().allMatch(it -> it.version().equals(first.version()));
-        Instance ingress = bare(first.service()).withVersion(hasOneVersion ? first.version() : "");
+        Instance ingress =
+                bare(first.service())
+                        .withVersion(hasOneVersion ? first.version() : "")
+                        .withRemote(new Instance.Remote(site, false, false, rounded(all.size())));
         try {
             return ingress.withMetadata(metadata);
         } catch (IllegalArgumentException e) { // the metadata was at its limit already
-            metadata.keySet().retainAll(List.of(Site.INSTANCES, SCHEME, SharedMetadata.GRPC_PORT));
+            metadata.keySet().retainAll(List.of(SCHEME, SharedMetadata.GRPC_PORT));
             return ingress.withMetadata(metadata);
         }
     }

@@ -1,9 +1,8 @@
-package io.gossipdiscovery.bridge.internal.exports;
+package io.gossipdiscovery.bridge.internal.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.MemberStatus;
@@ -17,7 +16,7 @@ import java.util.Collections;
 class IngressTest {
     @ParameterizedTest
     @CsvSource({"1,1", "15,15", "16,16", "31,16", "32,32", "2000,1024"})
-    void aLargeNumberOfInstancesIsRoundedDown(int instances, String announced) {
+    void aLargeNumberOfInstancesIsRoundedDown(int instances, int announced) {
         var node = new NodeId(Address.parse("10.0.0.1:7946"), 1);
         var entry =
                 new CatalogEntry(
@@ -27,8 +26,9 @@ class IngressTest {
                         Instance.of("orders", "one", "10.0.0.1", 80));
 
         Instance ingress =
-                new Ingress("https://eu.example.com").of(Collections.nCopies(instances, entry));
+                new Ingress("https://eu.example.com")
+                        .of("eu", Collections.nCopies(instances, entry));
 
-        assertThat(ingress.metadata()).containsEntry(Site.INSTANCES, announced);
+        assertThat(ingress.remote()).map(Instance.Remote::instancesBehind).contains(announced);
     }
 }

@@ -1,0 +1,237 @@
+package io.gossipdiscovery.bridge.internal.link;
+
+import io.gossipdiscovery.bridge.BridgeSettingException;
+import io.gossipdiscovery.bridge.internal.runtime.Ports;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.ServiceName;
+import io.gossipdiscovery.model.SiteLink;
+
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The settings of a link node, which come from the options of an agent or the properties of Spring.
+ * Create them with {@link #parse}.
+ *
+ * @param name the name of this site
+ * @param listen the port that other sites poll. Exports need it
+ * @param address the pattern of an {@link Ingress} that is exported in place of the instances
+ * @param links in the order of failover
+ */
+public record SiteSettings(
+        String name,
+        Optional<InetSocketAddress> listen,
+        Optional<String> address,
+        List<LinkSettings> links) {
+    public static final List<String> SITE_NAMES = List.of("name", "listen", "address");
+    public static final List<String> LINK_NAMES =
+            List.of("site", "url", "key-file", "export", "import", "fail-over");
+
+    /** Maximum number of services in one setting, so that a poll has room for those of two. */
+    private static final int MAX_SERVICES = Poll.MAX_SERVICES / 2;
+
+    /**
+     * The settings of the link to one other site. The names of services are in lower case.
+     *
+     * @param keyFile has the keys of this pair of sites
+     * @param urls where the link nodes of the other site listen. Imports need them
+     * @param exports the services that the other site may import
+     * @param imports the services that are listed under names such as {@code ledger--us}
+     * @param failOver the services whose calls go to the other site while this one has too few
+     *     instances
+     */
+    public record LinkSettings(
+            String site,
+            Path keyFile,
+            List<URI> urls,
+            List<String> exports,
+            List<String> imports,
+            List<String> failOver) {
+        /** Returns all services that the link asks for, the most important first. */
+        public List<String> wanted() {
+            return Stream.concat(imports.stream(), failOver.stream()).distinct().toList();
+        }
+    }
+
+    /** Returns whether any of the settings that {@link #parse} takes has a value. */
+    public static boolean isSet(Map<String, String> site, List<Map<String, String>> links) {
+        return !links.isEmpty() || !site.values().stream().allMatch(String::isBlank);
+    }
+
+    /**
+     * Converts and checks the settings. The items of a list are separated by commas.
+     *
+     * @param site the values of {@link #SITE_NAMES}
+     * @param links the values of {@link #LINK_NAMES} for each link
+     * @throws BridgeSettingException if a setting is wrong or missing
+     */
+    public static SiteSettings parse(Map<String, String> site, List<Map<String, String>> links) {
+        SiteSettings settings =
+                new SiteSettings(
+                        siteName(site, "name"),
+                        text(site, "listen").map(it -> Ports.parse("listen", it, 7950)),
+                        text(site, "address"),
+                        links.stream().map(SiteSettings::link).toList());
+        settings.check();
+        return settings;
+    }
+
+    private static LinkSettings link(Map<String, String> values) {
+        String site = siteName(values, "site");
+        return new LinkSettings(
+                site,
+                keyFile(site, text(values, "key-file").orElse("")),
+                list(values, "url").stream().map(it -> url(site, it)).toList(),
+                services(site, values, "export"),
+                services(site, values, "import"),
+                services(site, values, "fail-over"));
+    }
+
+    private static String siteName(Map<String, String> values, String setting) {
+        String name = text(values, setting).orElse("");
+        require(
+                SiteLink.isName(name),
+                "{%s} is '%s'. Write the name of a site, such as eu-1: up to 32 lower-case letters, digits and single hyphens, with a letter first.",
+                setting,
+                name);
+        return name;
+    }
+
+    private static Path keyFile(String site, String text) {
+        try {
+            if (!text.isEmpty()) {
+                return Path.of(text);
+            }
+        } catch (InvalidPathException e) {
+            // reported below
+        }
+        throw wrong(
+                "The link to %s needs {key-file}, with the same key in both sites. This command creates a key: openssl rand -base64 32",
+                site);
+    }
+
+    /** The error does not quote the text, because it may contain a password. */
+    private static URI url(String site, String text) {
+        try {
+            URI url = new URI(text);
+            if (url.getHost() != null
+                    && String.valueOf(url.getScheme()).matches("https?")
+                    && url.getPort() != 0
+                    && url.getPort() <= 65535
+                    && url.getRawUserInfo() == null
+                    && url.getRawQuery() == null) {
+                return url;
+            }
+        } catch (URISyntaxException e) {
+            // reported below
+        }
+        throw wrong(
+                "{url} of the link to %s is wrong. Write one such as http://link.example.com:7950, without a password or a query.",
+                site);
+    }
+
+    private static List<String> services(String site, Map<String, String> values, String setting) {
+        List<String> services = list(values, setting);
+        require(
+                services.size() <= MAX_SERVICES,
+                "{%s} of the link to %s has %d services. Name at most %d.",
+                setting,
+                site,
+                services.size(),
+                MAX_SERVICES);
+        for (String service : services) {
+            try {
+                new Instance.Key(service, Optional.of(site), "id");
+            } catch (IllegalArgumentException e) {
+                throw wrong(
+                        "{%s} of the link to %s has '%s'. Write the full name of each service: letters, digits, hyphens and dots.",
+                        setting, site, service);
+            }
+        }
+        return services.stream().map(it -> it.toLowerCase(Locale.ROOT)).distinct().toList();
+    }
+
+    /** Checks that the settings fit each other. */
+    private void check() {
+        Optional<Ingress> ingress = address.map(Ingress::new);
+        ingress.ifPresent(it -> it.check("service"));
+        require(
+                !links.isEmpty(),
+                "{name} is set, but there is no link. Add one with {site}. Only link nodes need the name.");
+        List<String> sites = new ArrayList<>(List.of(name));
+        for (LinkSettings link : links) {
+            require(
+                    !link.site.equals(name),
+                    "{site} is %s, as is {name}. Write the name of the other site.",
+                    name);
+            require(
+                    !sites.contains(link.site),
+                    "{site} is %s in two links. Write one link, with all addresses in {url}.",
+                    link.site);
+            require(
+                    sites.size() <= SiteLink.MAX_LINKS,
+                    "There are more than %d links. Give {site} %s to other link nodes.",
+                    SiteLink.MAX_LINKS,
+                    link.site);
+            sites.add(link.site);
+        }
+        for (LinkSettings link : links) {
+            require(
+                    link.exports.isEmpty() || listen.isPresent(),
+                    "The link to %s has {export}, but {listen} is not set. Set it, for example to 0.0.0.0:7950.",
+                    link.site);
+            require(
+                    link.wanted().isEmpty() || !link.urls.isEmpty(),
+                    "The link to %s imports services, but has no {url}. Set it to where the link nodes of %1$s listen.",
+                    link.site);
+            requirePlainNames(link, "export", link.exports, sites);
+            requirePlainNames(link, "import", link.imports, sites);
+            requirePlainNames(link, "fail-over", link.failOver, sites);
+            ingress.ifPresent(it -> link.exports.forEach(it::check));
+        }
+    }
+
+    private static void requirePlainNames(
+            LinkSettings link, String setting, List<String> services, List<String> sites) {
+        for (String service : services) {
+            ServiceName name = ServiceName.parse(service);
+            require(
+                    name.site().filter(sites::contains).isEmpty(),
+                    "{%s} of the link to %s has %s, which ends in a site. Write %s. Imports are never passed on.",
+                    setting,
+                    link.site,
+                    service,
+                    name.service());
+        }
+    }
+
+    private static Optional<String> text(Map<String, String> values, String name) {
+        return Optional.of(values.getOrDefault(name, "").strip()).filter(it -> !it.isEmpty());
+    }
+
+    private static List<String> list(Map<String, String> values, String name) {
+        return Stream.of(values.getOrDefault(name, "").split(","))
+                .map(String::strip)
+                .filter(it -> !it.isEmpty())
+                .toList();
+    }
+
+    private static void require(boolean isValid, String message, Object... arguments) {
+        if (!isValid) {
+            throw wrong(message, arguments);
+        }
+    }
+
+    private static BridgeSettingException wrong(String message, Object... arguments) {
+        return new BridgeSettingException(message.formatted(arguments));
+    }
+}

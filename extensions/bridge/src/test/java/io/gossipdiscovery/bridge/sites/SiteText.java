@@ -1,0 +1,30 @@
+package io.gossipdiscovery.bridge.sites;
+
+import io.gossipdiscovery.bridge.internal.link.SiteSettings;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Collects the settings of a link node as text, as the options of an agent do. */
+record SiteText(Map<String, String> values, List<LinkText> links) {
+    static SiteText of(String name) {
+        return new SiteText(Map.of("name", name), List.of());
+    }
+
+    SiteText withListen(String address) {
+        return new SiteText(LinkText.plus(values, "listen", address), links);
+    }
+
+    SiteText withAddress(String pattern) {
+        return new SiteText(LinkText.plus(values, "address", pattern), links);
+    }
+
+    SiteText withLink(LinkText link) {
+        return new SiteText(values, Stream.concat(links.stream(), Stream.of(link)).toList());
+    }
+
+    SiteSettings parse() {
+        return SiteSettings.parse(values, links.stream().map(LinkText::values).toList());
+    }
+}

@@ -1,0 +1,106 @@
+package io.gossipdiscovery.internal.swim.message;
+
+import io.gossipdiscovery.internal.common.Limits;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Converts an instance to and from bytes. This is the only format of an instance: a node's own
+ * instances, held ones, ended ones, and those that a link sends to another site all use it.
+ *
+ * <p>An instance is a {@link Codec#group}, so a reader skips the fields that it does not know. To
+ * add a field, write it at the end of {@link #write}, and read it at the end of {@link #read} if
+ * {@link Codec#hasRemaining} says that the sender has written it.
+ */
+public final class InstanceCodec {
+    static final Instance ANY_INSTANCE = Instance.of("service", "id", "host", 0);
+    private static final Instance.Remote ANY_REMOTE = new Instance.Remote("site", false, false, 0);
+
+    private InstanceCodec() {}
+
+    /** Returns the bytes of an instance, starting with their length. */
+    public static byte[] encode(Instance instance) {
+        return Codec.toBytes(Limits.OWN_BYTES, codec -> readOrWrite(codec, instance));
+    }
+
+    /**
+     * Decodes a sequence of encoded instances, and leaves out those that are invalid.
+     *
+     * @param max the maximum number of instances to look at. Any bytes after them count as one
+     *     invalid instance
+     * @param dropped gets the reason for each instance that is left out
+     */
+    public static List<Instance> decodeAll(byte[] bytes, int max, Consumer<String> dropped) {
+        List<Instance> instances = new ArrayList<>();
+        Codec in = Codec.reader(ByteBuffer.wrap(bytes));
+        try {
+            for (int count = 0; in.hasRemaining(); count++) {
+                Codec.check(count < max, Rejection.MALFORMED);
+                Codec group = in.nextGroup();
+                Codec.readOrDrop(() -> instances.add(read(group)), dropped);
+            }
+        } catch (InvalidPacketException e) {
+            dropped.accept("the list of instances is too long or ends too early");
+        }
+        return instances;
+    }
+
+    static Instance readOrWrite(Codec codec, Instance instance) {
+        return codec.group(group -> codec.isReading() ? read(group) : write(group, instance));
+    }
+
+    private static Instance write(Codec out, Instance instance) {
+        out.name(instance.service());
+        out.name(instance.id());
+        out.group(group -> instance.remote().map(remote -> readOrWrite(group, remote)));
+        out.name(instance.host());
+        out.port(instance.port());
+        out.flag(instance.secure());
+        out.constant(instance.status(), InstanceStatus.UNKNOWN);
+        out.name(instance.version());
+        out.texts(instance.metadata());
+        return instance;
+    }
+
+    /** Reads the fields inside an instance's group. {@link Instance} validates each of them. */
+    static Instance read(Codec in) {
+        String service = in.name("");
+        String id = in.name("");
+        Codec remote = in.nextGroup();
+        Instance instance =
+                Instance.of(service, id, in.name(""), in.port(0))
+                        .withSecure(in.flag(false))
+                        .withStatus(in.constant(InstanceStatus.UP, InstanceStatus.UNKNOWN))
+                        .withVersion(in.name(""))
+                        .withMetadata(in.texts(Collections.emptySortedMap()));
+        return remote.hasRemaining()
+                ? instance.withRemote(readOrWrite(remote, ANY_REMOTE))
+                : instance;
+    }
+
+    private static Instance.Remote readOrWrite(Codec codec, Instance.Remote remote) {
+        return new Instance.Remote(
+                codec.name(remote.site()),
+                codec.flag(remote.isListed()),
+                codec.flag(remote.isFailover()),
+                codec.count(remote.instancesBehind()));
+    }
+
+    /**
+     * Reads only the key from an instance's group. It is not validated, so it also identifies an
+     * invalid instance.
+     */
+    static RecordKey readKey(Codec in) {
+        String service = in.text("", Limits.NAME_BYTES);
+        String id = in.text("", Limits.NAME_BYTES);
+        Codec remote = in.nextGroup();
+        String site = remote.hasRemaining() ? remote.text("", Limits.NAME_BYTES) : "";
+        return RecordKey.ofInstance(service, site, id);
+    }
+}

@@ -1,0 +1,56 @@
+package io.gossipdiscovery.internal.swim.message;
+
+import io.gossipdiscovery.internal.common.Limits;
+import io.gossipdiscovery.model.Instance;
+
+import java.util.Comparator;
+import java.util.Locale;
+
+/**
+ * Identifies a record in the metadata of a node. A record is a held instance or the state of a
+ * link, and a {@link Rumor.MetadataDelta} replaces or removes single records.
+ *
+ * @param kind {@link #HELD_INSTANCE} or {@link #LINK}
+ * @param service in lower case; empty for a link
+ * @param site empty for an instance of this site
+ * @param id empty for a link
+ */
+public record RecordKey(int kind, String service, String site, String id)
+        implements Comparable<RecordKey> {
+    /** The first byte of a change that removes a record. The key of that record follows. */
+    static final int REMOVAL = 0;
+
+    static final int HELD_INSTANCE = 1;
+    static final int LINK = 2;
+
+    private static final Comparator<RecordKey> ORDER =
+            Comparator.comparingInt(RecordKey::kind)
+                    .thenComparing(RecordKey::service)
+                    .thenComparing(RecordKey::site)
+                    .thenComparing(RecordKey::id);
+
+    static RecordKey of(Instance.Key key) {
+        return new RecordKey(HELD_INSTANCE, key.service(), key.site().orElse(""), key.id());
+    }
+
+    static RecordKey ofInstance(String service, String site, String id) {
+        return new RecordKey(HELD_INSTANCE, service.toLowerCase(Locale.ROOT), site, id);
+    }
+
+    static RecordKey ofLink(String site) {
+        return new RecordKey(LINK, "", site, "");
+    }
+
+    RecordKey readOrWrite(Codec codec) {
+        return new RecordKey(
+                codec.int8(kind),
+                codec.text(service, Limits.VALUE_BYTES), // an invalid name can grow in lower case
+                codec.text(site, Limits.NAME_BYTES),
+                codec.text(id, Limits.NAME_BYTES));
+    }
+
+    @Override
+    public int compareTo(RecordKey other) {
+        return ORDER.compare(this, other);
+    }
+}

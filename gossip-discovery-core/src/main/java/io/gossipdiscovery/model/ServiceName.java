@@ -1,0 +1,54 @@
+package io.gossipdiscovery.model;
+
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * A name that a caller asks for: a service such as {@code orders}, or a service in one site such as
+ * {@code orders--us}. This is the only class that knows how the two parts are written as one text.
+ * Immutable.
+ *
+ * @param service the name of the service, in the case that the caller has used
+ * @param site the name of a site, or empty if the caller has named none
+ */
+public record ServiceName(String service, Optional<String> site) {
+    private static final String SEPARATOR = "--";
+
+    /**
+     * Checks the site. The service is not checked, because a caller may ask for any text.
+     *
+     * @throws IllegalArgumentException if the site is {@linkplain SiteLink#isName not a valid name}
+     */
+    public ServiceName {
+        Objects.requireNonNull(service, "service");
+        site.ifPresent(SiteLink::checkName);
+    }
+
+    /**
+     * Splits a name at its last pair of hyphens, provided that what follows could be the name of a
+     * site. The result depends only on the text, so that site does not have to exist.
+     */
+    public static ServiceName parse(String name) {
+        int at = name.lastIndexOf(SEPARATOR);
+        String site =
+                at < 1 ? "" : name.substring(at + SEPARATOR.length()).toLowerCase(Locale.ROOT);
+        return !site.isEmpty() && SiteLink.isName(site)
+                ? new ServiceName(name.substring(0, at), Optional.of(site))
+                : new ServiceName(name, Optional.empty());
+    }
+
+    /**
+     * Appends a site to the name of a service, an instance or a zone. For {@code orders} and {@code
+     * us}, the result is {@code orders--us}.
+     */
+    public static String inSite(String name, String site) {
+        return name + SEPARATOR + site;
+    }
+
+    /** Returns the name as a caller writes it, such as {@code orders--us}. */
+    @Override
+    public String toString() {
+        return site.isEmpty() ? service : inSite(service, site.get());
+    }
+}

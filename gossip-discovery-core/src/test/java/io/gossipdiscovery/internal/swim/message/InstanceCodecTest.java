@@ -1,0 +1,98 @@
+package io.gossipdiscovery.internal.swim.message;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * These tests find the fields of {@link Instance} by reflection. If you add one, they fail until it
+ * has a value in {@link #COMPLETE}, a {@code with} method, and a place in the codec, in {@code
+ * equals} and in {@code toString}.
+ */
+class InstanceCodecTest {
+    private static final Instance BARE = Instance.of("a", "a", "a", 1);
+
+    /** Differs from {@link #BARE} in every field. */
+    private static final Instance COMPLETE =
+            Instance.of("Orders", "orders-1", "10.0.0.1", 8080)
+                    .withSecure(true)
+                    .withStatus(InstanceStatus.DRAINING)
+                    .withVersion("2.0")
+                    .withMetadata(Map.of("zone", "ä"))
+                    .withRemote(new Instance.Remote("us", false, true, 200));
+
+    private final List<String> dropped = new ArrayList<>();
+
+    static Stream<Field> fields() {
+        return Stream.of(Instance.class.getDeclaredFields())
+                .filter(
+                        it ->
+                                Modifier.isFinal(it.getModifiers())
+                                        && !Modifier.isStatic(it.getModifiers()))
+                .peek(it -> it.setAccessible(true));
+    }
+
+    @ParameterizedTest
+    @MethodSource("fields")
+    void everyFieldReachesOtherNodes(Field field) throws ReflectiveOperationException {
+        Instance received = decode(InstanceCodec.encode(COMPLETE)).get(0);
+
+        assertThat(field.get(COMPLETE)).as("its value in COMPLETE").isNotEqualTo(field.get(BARE));
+        assertThat(field.get(received)).isEqualTo(field.get(COMPLETE));
+    }
+
+    @ParameterizedTest
+    @MethodSource("fields")
+    void aChangeOfAnyFieldIsNoticedAndKeepsTheOthers(Field field)
+            throws ReflectiveOperationException {
+        Method with =
+                Stream.of(Instance.class.getMethods())
+                        .filter(it -> it.getName().equalsIgnoreCase("with" + field.getName()))
+                        .findFirst()
+                        .orElseThrow();
+        Instance changed = (Instance) with.invoke(BARE, field.get(COMPLETE));
+
+        assertThat(changed).isNotEqualTo(BARE).doesNotHaveToString(BARE.toString());
+        assertThat(with.invoke(COMPLETE, field.get(COMPLETE))).isEqualTo(COMPLETE);
+    }
+
+    @Test
+    void anInvalidInstanceDoesNotAffectItsNeighbours() {
+        byte[] good = InstanceCodec.encode(BARE);
+        byte[] bad = good.clone();
+        bad[2] = '_'; // the name of the service
+
+        assertThat(decode(good, bad, good)).containsExactly(BARE, BARE);
+        assertThat(dropped).hasSize(1);
+    }
+
+    @Test
+    void aListThatIsCutOrTooLongKeepsItsBeginning() {
+        byte[] good = InstanceCodec.encode(BARE);
+
+        assertThat(decode(good, Arrays.copyOf(good, 5))).hasSize(1);
+        assertThat(decode(good, good, good, good, good)).hasSize(3);
+        assertThat(dropped).hasSize(2);
+    }
+
+    private List<Instance> decode(byte[]... parts) {
+        ByteBuffer all = ByteBuffer.allocate(Stream.of(parts).mapToInt(it -> it.length).sum());
+        Stream.of(parts).forEach(all::put);
+        return InstanceCodec.decodeAll(all.array(), 3, dropped::add);
+    }
+}

@@ -1,0 +1,103 @@
+package io.gossipdiscovery.internal.swim.message;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import io.gossipdiscovery.internal.common.Limits;
+import io.gossipdiscovery.model.HeldInstance;
+import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.NodeMetadata;
+import io.gossipdiscovery.model.SiteLink;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/** The state of a link in the metadata of a node. */
+class LinkRecordTest {
+    private final List<String> dropped = new ArrayList<>();
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "0165" + "0165" + "0000000000", // the other site is this one
+                "0155" + "0165" + "0000000000", // the other site is in upper case
+                "0175" + "00" + "0000000000", // this site has no name
+                "0175" + "0165" + "ffffffff0f" + "00000000", // the order is no int
+                "0175"
+                        + "0165"
+                        + "000000"
+                        + "ffffffffffffffff7f"
+                        + "00", // the round trip is endless
+                "0175" + "0165" + "00" // the record ends too early
+            })
+    void anInvalidLinkIsDropped(String fields) {
+        String record = "%02x02%s".formatted(1 + fields.length() / 2, fields);
+
+        NodeMetadata metadata =
+                MetadataCodec.decode(
+                        1, HexFormat.of().parseHex("0101000001" + record), dropped::add);
+
+        assertThat(metadata.links()).isEmpty();
+        assertThat(dropped).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\n", "\ud83d\ude00", "\ud83d"})
+    void allLinksFitBesideAllImportsWhateverTheirProblem(String piece) {
+        List<HeldInstance> held =
+                IntStream.range(1000, 1000 + Limits.HELD_INSTANCES)
+                        .mapToObj(
+                                i ->
+                                        new HeldInstance(
+                                                Instance.of("orders", "" + i, "host", 80),
+                                                Holding.ELSEWHERE,
+                                                1,
+                                                false))
+                        .toList();
+        var metadata =
+                new NodeMetadata(
+                        1,
+                        new TreeMap<>(),
+                        List.of(),
+                        held,
+                        links(SiteLink.MAX_LINKS, piece.repeat(5000)));
+
+        assertThat(MetadataCodec.decode(1, MetadataCodec.encode(metadata), dropped::add))
+                .isEqualTo(metadata);
+    }
+
+    @Test
+    void aNodeHasAtMost64Links() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(
+                        () ->
+                                new NodeMetadata(
+                                        1, new TreeMap<>(), List.of(), List.of(), links(65, "")))
+                .withMessageContaining("limit of 64");
+    }
+
+    private static List<SiteLink> links(int count, String problem) {
+        return IntStream.range(10, 10 + count)
+                .mapToObj(
+                        i ->
+                                new SiteLink(
+                                        "eu",
+                                        "site" + i,
+                                        i,
+                                        SiteLink.State.SILENT,
+                                        Instant.EPOCH,
+                                        Duration.ZERO,
+                                        problem))
+                .toList();
+    }
+}
