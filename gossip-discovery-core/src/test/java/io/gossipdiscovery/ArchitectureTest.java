@@ -236,6 +236,20 @@ class ArchitectureTest {
                                         .hasSizeLessThanOrEqualTo(MAX_CONSTRUCTOR_PARAMETERS));
     }
 
+    @Test
+    void publishedModulesUseNoInternalPackageOfTheCore() throws IOException {
+        assertThat(sources().stream().filter(ArchitectureTest::isMain))
+                .filteredOn(file -> file.getName(1).toString().matches("extensions|.*-starter"))
+                .isNotEmpty()
+                .allSatisfy(
+                        file ->
+                                assertThat(
+                                                Files.readString(file)
+                                                        .contains("io.gossipdiscovery.internal."))
+                                        .as("%s names an internal class", file)
+                                        .isFalse());
+    }
+
     /** {@code ./dev nullness} checks what the annotations say. */
     @Test
     void everyPackageOfEveryModuleIsNullMarked() throws IOException {

@@ -1,8 +1,8 @@
 package io.gossipdiscovery.model;
 
 import io.gossipdiscovery.internal.common.Limits;
-import io.gossipdiscovery.internal.common.Printable;
-import io.gossipdiscovery.internal.common.UrlParts;
+import io.gossipdiscovery.spi.Printable;
+import io.gossipdiscovery.spi.UrlParts;
 
 import org.jspecify.annotations.Nullable;
 

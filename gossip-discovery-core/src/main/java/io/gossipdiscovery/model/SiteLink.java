@@ -1,7 +1,7 @@
 package io.gossipdiscovery.model;
 
 import io.gossipdiscovery.internal.common.Limits;
-import io.gossipdiscovery.internal.common.Printable;
+import io.gossipdiscovery.spi.Printable;
 
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.cli;
 
 import io.gossipdiscovery.cli.internal.Cluster;
-import io.gossipdiscovery.internal.common.SimilarNames;
+import io.gossipdiscovery.spi.SimilarNames;
 
 import picocli.CommandLine.ParentCommand;
 

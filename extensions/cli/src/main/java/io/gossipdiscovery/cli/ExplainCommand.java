@@ -8,11 +8,11 @@ import io.gossipdiscovery.cli.internal.Table;
 import io.gossipdiscovery.cli.internal.View;
 import io.gossipdiscovery.diagnostics.EndedInstance;
 import io.gossipdiscovery.diagnostics.MemberDetails;
-import io.gossipdiscovery.internal.common.SimilarNames;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.spi.SimilarNames;
 import io.gossipdiscovery.spi.node.ClientView;
 
 import picocli.CommandLine.Command;

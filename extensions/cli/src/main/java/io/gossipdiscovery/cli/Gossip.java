@@ -10,8 +10,8 @@ import io.gossipdiscovery.cli.node.AgentCommand;
 import io.gossipdiscovery.cli.node.RunCommand;
 import io.gossipdiscovery.cli.node.SharedOptions;
 import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.internal.common.Printable;
 import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.spi.Printable;
 
 import picocli.CommandLine;
 import picocli.CommandLine.Command;

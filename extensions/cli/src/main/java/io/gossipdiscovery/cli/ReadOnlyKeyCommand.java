@@ -1,7 +1,7 @@
 package io.gossipdiscovery.cli;
 
 import io.gossipdiscovery.cli.internal.Cluster;
-import io.gossipdiscovery.internal.encryption.KeySource;
+import io.gossipdiscovery.spi.node.ClusterKeys;
 
 import picocli.CommandLine.Command;
 
@@ -16,7 +16,7 @@ import java.util.List;
 final class ReadOnlyKeyCommand extends ClusterCommand {
     @Override
     Answer ask(Cluster cluster) {
-        List<String> keys = new KeySource(cluster.config()).readOnlyTexts();
+        List<String> keys = ClusterKeys.readOnlyKeys(cluster.config());
         if (keys.isEmpty()) {
             throw gossip.wrongUsage(
                     "Set the key of the cluster in " + Gossip.KEY_VARIABLE + " or --key-file.");

@@ -8,10 +8,10 @@ import io.gossipdiscovery.cli.internal.Table;
 import io.gossipdiscovery.cli.internal.View;
 import io.gossipdiscovery.diagnostics.EndedInstance;
 import io.gossipdiscovery.diagnostics.MemberDetails;
-import io.gossipdiscovery.internal.history.SettingsLines;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.FailureEvidence;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.spi.node.NodeReports;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -62,7 +62,8 @@ final class ServiceExplanation {
                         .filter(
                                 it ->
                                         reports.getOrDefault(it.node().address(), List.of())
-                                                .contains(SettingsLines.unreachable(it.instance())))
+                                                .contains(
+                                                        NodeReports.unreachableLine(it.instance())))
                         .map(CatalogEntry::instance)
                         .distinct()
                         .toList();

@@ -4,8 +4,8 @@ import io.gossipdiscovery.cli.internal.Cluster;
 import io.gossipdiscovery.cli.internal.Table;
 import io.gossipdiscovery.cli.internal.View;
 import io.gossipdiscovery.diagnostics.SettingsComparison;
-import io.gossipdiscovery.internal.history.SettingsLines;
 import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.spi.node.NodeReports;
 
 import picocli.CommandLine.Command;
 
@@ -37,7 +37,7 @@ final class SettingsCommand extends ClusterCommand {
                         .map(Address::toString)
                         .filter(node -> !answers.containsKey(node))
                         .toList();
-        SettingsComparison settings = SettingsLines.compare(answers, missing);
+        SettingsComparison settings = NodeReports.compareSettings(answers, missing);
         return new Answer(
                 settings.differences().isEmpty() && missing.isEmpty(), settings, text(settings));
     }

@@ -3,8 +3,8 @@ package io.gossipdiscovery.test;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.spi.node.MemoryNetwork;
 import io.gossipdiscovery.test.internal.MemoryCluster;
-import io.gossipdiscovery.test.internal.MemoryNetwork;
 
 import java.time.Duration;
 import java.util.Collections;

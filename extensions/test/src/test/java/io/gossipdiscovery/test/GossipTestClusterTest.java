@@ -10,8 +10,8 @@ import io.gossipdiscovery.internal.encryption.EncryptionKey;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.spi.node.MemoryNetwork;
 import io.gossipdiscovery.test.internal.MemoryCluster;
-import io.gossipdiscovery.test.internal.MemoryNetwork;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;

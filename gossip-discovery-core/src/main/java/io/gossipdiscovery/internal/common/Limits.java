@@ -1,5 +1,7 @@
 package io.gossipdiscovery.internal.common;
 
+import io.gossipdiscovery.spi.Printable;
+
 import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;

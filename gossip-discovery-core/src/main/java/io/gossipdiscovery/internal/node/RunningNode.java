@@ -6,7 +6,6 @@ import io.gossipdiscovery.catalog.HeldInstances;
 import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.diagnostics.Diagnostics;
-import io.gossipdiscovery.internal.metrics.Counters;
 import io.gossipdiscovery.internal.seeds.Seeds;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.messaging.Messaging;
@@ -23,7 +22,6 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -59,11 +57,6 @@ public final class RunningNode implements GossipDiscovery {
             GossipConfig config, SeedSource seeds, Network network, SwimListener... listeners) {
         Seeds all = seeds instanceof Seeds several ? several : new Seeds(List.of(seeds));
         return new RunningNode(Node.start(config, all, network, List.of(listeners)), all);
-    }
-
-    /** Returns the names of all counters of {@link Diagnostics#counters}. */
-    public static Set<String> counterNames() {
-        return new Counters().snapshot().keySet();
     }
 
     @Override

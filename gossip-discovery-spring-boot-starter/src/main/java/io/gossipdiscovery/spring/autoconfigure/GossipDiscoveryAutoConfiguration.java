@@ -2,12 +2,10 @@ package io.gossipdiscovery.spring.autoconfigure;
 
 import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.config.SeedSource;
-import io.gossipdiscovery.internal.node.Network;
-import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.internal.seeds.Seeds;
-import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.routing.Balancer;
 import io.gossipdiscovery.routing.CallHistory;
+import io.gossipdiscovery.spi.node.NodeStarter;
+import io.gossipdiscovery.spi.node.SeedLists;
 import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
 import io.gossipdiscovery.spring.discovery.InstanceFilter;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
@@ -103,19 +101,16 @@ public final class GossipDiscoveryAutoConfiguration {
             GossipConfig config,
             NodeSettings settings,
             GossipDiscoveryProperties properties,
-            ObjectProvider<Network> network,
-            ObjectProvider<SeedSource> seeds,
-            ObjectProvider<SwimListener> listeners) {
+            ObjectProvider<NodeStarter> starters,
+            ObjectProvider<SeedSource> seeds) {
         List<SeedSource> moreSeeds = seeds.orderedStream().toList();
-        Network used = network.getIfAvailable(() -> Network.SOCKETS);
-        SwimListener[] listening = listeners.orderedStream().toArray(SwimListener[]::new);
+        NodeStarter starter = starters.getIfAvailable(() -> NodeStarter.SOCKETS);
         return new GossipNode(
                 config,
                 properties.shutdown().grace(),
                 first -> {
                     GossipConfig next = settings.next(first);
-                    return RunningNode.start(
-                            next, Seeds.of(next.seeds(), moreSeeds), used, listening);
+                    return starter.start(next, SeedLists.of(next.seeds(), moreSeeds));
                 });
     }
 

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.discovery;
 
-import io.gossipdiscovery.internal.common.Printable;
 import io.gossipdiscovery.routing.Router;
+import io.gossipdiscovery.spi.Printable;
 import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
 import io.gossipdiscovery.spring.node.GossipNode;
 

@@ -5,7 +5,7 @@ import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.config.BindConfig;
 import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.config.StartFailedException;
-import io.gossipdiscovery.internal.catalog.MemberCatalog;
+import io.gossipdiscovery.spi.node.NodeReports;
 import io.gossipdiscovery.spring.internal.network.BindMapping;
 import io.gossipdiscovery.spring.internal.node.FirstView;
 
@@ -93,7 +93,7 @@ public final class GossipNode implements SmartLifecycle, AutoCloseable {
     /** Returns the services that the node knows, or last knew if it has stopped. */
     public Catalog catalog() {
         GossipDiscovery node = latest;
-        return node == null ? MemberCatalog.EMPTY : node.catalog();
+        return node == null ? NodeReports.EMPTY_CATALOG : node.catalog();
     }
 
     /**

@@ -7,16 +7,15 @@ import static java.lang.Boolean.TRUE;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.internal.node.Network;
-import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.SiteLink;
+import io.gossipdiscovery.spi.node.MemoryNetwork;
+import io.gossipdiscovery.spi.node.NodeStarter;
 import io.gossipdiscovery.spring.discovery.InstanceFilter;
 import io.gossipdiscovery.spring.node.GossipNode;
-import io.gossipdiscovery.test.internal.MemoryNetwork;
 
 import org.awaitility.Awaitility;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -125,10 +124,9 @@ final class Cluster implements AutoCloseable {
                         .bind(instance.host(), 7946)
                         .labels(Map.of("zone", ZONES.get(zone)));
         GossipDiscovery member =
-                RunningNode.start(
-                        config,
-                        () -> List.of(Address.parse(seed)),
-                        application.getBean(Network.class));
+                application
+                        .getBean(NodeStarter.class)
+                        .start(config, () -> List.of(Address.parse(seed)));
         member.register(instance.withMetadata(Map.of("zone", ZONES.get(zone))));
         members.put(instance.id(), member);
     }
@@ -273,7 +271,7 @@ final class Cluster implements AutoCloseable {
         }
 
         @Bean
-        Network network() {
+        NodeStarter network() {
             return new MemoryNetwork();
         }
     }

@@ -112,10 +112,11 @@ class TwoLinkNodesTest {
 
         one.links.close();
 
+        Instance.Remote fromUs = new Instance.Remote("us", true, false, 0);
         List<Instance> ofTwo =
                 List.of(
-                        instance("orders", 1).withService(ORDERS),
-                        instance("orders", 2).withService(ORDERS));
+                        instance("orders", 1).withRemote(fromUs),
+                        instance("orders", 2).withRemote(fromUs));
         await().until(() -> instances(caller, ORDERS), ofTwo::equals);
     }
 }

@@ -2,8 +2,9 @@ package io.gossipdiscovery.cli.internal;
 
 import io.gossipdiscovery.NodeReader;
 import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.internal.seeds.Seeds;
+import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.spi.node.SeedLists;
 
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +13,7 @@ import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.util.Collection;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -31,7 +33,7 @@ public final class Cluster {
 
     private final GossipConfig config;
     private final NodeReader reader;
-    private final Seeds seeds;
+    private final SeedSource seeds;
 
     /** Nodes that answered or were named in an answer. The last one that answered is first. */
     private final Set<Address> known = new LinkedHashSet<>();
@@ -44,7 +46,7 @@ public final class Cluster {
     public Cluster(GossipConfig config) {
         this.config = config;
         reader = new NodeReader(config);
-        seeds = Seeds.parse(config.seeds());
+        seeds = SeedLists.of(config.seeds(), List.of());
     }
 
     public GossipConfig config() {

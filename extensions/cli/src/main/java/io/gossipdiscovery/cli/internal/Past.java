@@ -5,12 +5,12 @@ import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.diagnostics.EndedInstance;
 import io.gossipdiscovery.diagnostics.EndedInstance.Cause;
 import io.gossipdiscovery.diagnostics.MemberDetails;
-import io.gossipdiscovery.internal.history.StepText;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.spi.node.NodeReports;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -126,7 +126,7 @@ public record Past(List<EndedInstance> instances) {
         boolean isItsHistory = report.member().equals(ended.node());
         List<String> lines = new ArrayList<>();
         for (String line : report.history()) {
-            if (!line.endsWith(StepText.RESTARTED)) {
+            if (!NodeReports.isRestart(line)) {
                 lines.add(line);
             } else if (isItsHistory || isBefore(line, middle)) {
                 lines.clear();

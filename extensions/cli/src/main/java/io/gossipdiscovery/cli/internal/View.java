@@ -3,7 +3,6 @@ package io.gossipdiscovery.cli.internal;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.Site;
-import io.gossipdiscovery.internal.catalog.MemberCatalog;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
@@ -13,6 +12,7 @@ import io.gossipdiscovery.routing.FailOver;
 import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.routing.Router;
 import io.gossipdiscovery.spi.node.ClientView;
+import io.gossipdiscovery.spi.node.NodeReports;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,7 +28,7 @@ import java.util.TreeMap;
 public record View(Address node, List<Member> members) {
 
     public Catalog catalog() {
-        return MemberCatalog.of(members);
+        return NodeReports.catalogOf(members);
     }
 
     /** Returns what a caller would call if it had no filters and had seen no failures. */

@@ -6,10 +6,10 @@ import io.gossipdiscovery.cli.internal.Ports;
 import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.config.SecurityMode;
 import io.gossipdiscovery.config.StartFailedException;
-import io.gossipdiscovery.internal.seeds.Seeds;
-import io.gossipdiscovery.internal.seeds.ThisMachine;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeMetadata;
+import io.gossipdiscovery.spi.node.SeedLists;
+import io.gossipdiscovery.spi.node.ThisMachine;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -150,12 +150,13 @@ final class NodeOptions {
     private static void checkSeedsAreHere(List<String> texts) {
         String problem = "This node listens on loopback, where other machines cannot reach it.";
         String fix = "add --bind 0.0.0.0 and the key of the cluster.";
-        Seeds seeds = Seeds.parse(texts);
-        if (seeds.isLiteral() && seeds.resolve().stream().noneMatch(ThisMachine::has)) {
+        boolean isLiteral = SeedLists.isLiteral(texts);
+        if (isLiteral
+                && SeedLists.of(texts, List.of()).resolve().stream().noneMatch(ThisMachine::has)) {
             throw new IllegalArgumentException(
                     problem + " All seeds are on other machines, so " + fix);
         }
-        if (!seeds.isLiteral() && texts.stream().noneMatch(it -> it.startsWith("localhost:"))) {
+        if (!isLiteral && texts.stream().noneMatch(it -> it.startsWith("localhost:"))) {
             LoggerFactory.getLogger(NodeOptions.class)
                     .warn("{} If the seeds are on other machines, {}", problem, fix);
         }

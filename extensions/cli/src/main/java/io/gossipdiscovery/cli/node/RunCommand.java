@@ -3,9 +3,9 @@ package io.gossipdiscovery.cli.node;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.cli.internal.Cluster;
 import io.gossipdiscovery.cli.internal.Log;
-import io.gossipdiscovery.internal.seeds.ThisMachine;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.spi.node.ThisMachine;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;

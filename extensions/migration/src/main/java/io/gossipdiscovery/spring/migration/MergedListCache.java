@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.migration;
 
-import io.gossipdiscovery.internal.common.Printable;
+import io.gossipdiscovery.spi.Printable;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -1,9 +1,9 @@
 package io.gossipdiscovery.spring.test;
 
+import io.gossipdiscovery.spi.node.MemoryNetwork;
 import io.gossipdiscovery.spring.internal.settings.TestIsolation;
 import io.gossipdiscovery.test.GossipTestCluster;
 import io.gossipdiscovery.test.internal.MemoryCluster;
-import io.gossipdiscovery.test.internal.MemoryNetwork;
 
 import org.springframework.beans.factory.aot.BeanRegistrationAotProcessor;
 import org.springframework.beans.factory.config.BeanDefinition;

@@ -5,10 +5,10 @@ import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.config.BindConfig;
 import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.config.SeedSource;
-import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.spi.node.MemoryNetwork;
 import io.gossipdiscovery.test.GossipTestCluster;
 
 import java.time.Duration;
@@ -191,8 +191,7 @@ public final class MemoryCluster implements GossipTestCluster {
                         .bind()
                         .withAddress(address.host())
                         .withPorts(address.port(), address.port());
-        GossipDiscovery started =
-                RunningNode.start(config.bind(bind), new FixedSeeds(first.size()), network);
+        GossipDiscovery started = network.start(config.bind(bind), new FixedSeeds(first.size()));
         first.get(node).forEach(started::register);
         return started;
     }

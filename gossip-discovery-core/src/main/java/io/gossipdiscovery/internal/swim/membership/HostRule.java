@@ -1,8 +1,8 @@
 package io.gossipdiscovery.internal.swim.membership;
 
-import io.gossipdiscovery.internal.common.UrlParts;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.spi.UrlParts;
 
 import java.net.URI;
 import java.net.URISyntaxException;

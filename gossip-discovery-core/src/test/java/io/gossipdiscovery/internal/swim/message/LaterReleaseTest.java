@@ -106,7 +106,9 @@ class LaterReleaseTest {
     @Test
     void metadataAndInstancesCanGetFieldsFlagsAndAStatus() {
         String instance =
-                group("0173" + "0169" + "0168" + "0050" + "fe" + "09" + "00" + "00" + NEW_FIELD);
+                group(
+                        "0173" + "0169" + "00" + "0168" + "0050" + "fe" + "09" + "00" + "00"
+                                + NEW_FIELD);
         byte[] content =
                 HexFormat.of().parseHex("0102" + "00" + "01" + instance + "00" + NEW_FIELD);
         assertThat(MetadataCodec.decode(1, content, Assertions::fail).instances())

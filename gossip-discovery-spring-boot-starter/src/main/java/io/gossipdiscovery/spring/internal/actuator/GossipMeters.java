@@ -2,11 +2,11 @@ package io.gossipdiscovery.spring.internal.actuator;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.routing.CallStatistics.State;
+import io.gossipdiscovery.spi.node.NodeReports;
 import io.gossipdiscovery.spring.internal.actuator.SelfDescriptor.Encryption;
 import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
 import io.gossipdiscovery.spring.internal.monitoring.AvoidedInstances;
@@ -180,7 +180,7 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
     }
 
     private void bindRejections(MeterRegistry registry) {
-        for (String counter : RunningNode.counterNames()) {
+        for (String counter : NodeReports.counterNames()) {
             if (counter.startsWith(REJECTED)) {
                 counter("gossip.rejected", counter)
                         .tag("reason", counter.substring(REJECTED.length()))

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.internal.network;
 
-import io.gossipdiscovery.internal.seeds.ThisMachine;
 import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.spi.node.ThisMachine;
 import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 
 import org.jspecify.annotations.Nullable;

@@ -5,9 +5,9 @@ import static io.gossipdiscovery.spring.spi.InvalidGossipPropertyException.check
 import io.gossipdiscovery.config.BindConfig;
 import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.config.SecurityMode;
-import io.gossipdiscovery.internal.encryption.EncryptionKey;
-import io.gossipdiscovery.internal.seeds.ThisMachine;
 import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.spi.node.ClusterKeys;
+import io.gossipdiscovery.spi.node.ThisMachine;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 
@@ -133,7 +133,7 @@ public final class BindMapping {
                 - Stay on this machine: remove %s.
                 - Send packets without encryption: set gossip.discovery.security.mode to 'none'. \
                 Everybody who reaches the port can then redirect calls."""
-                .formatted(EncryptionKey.HOW_TO_CREATE, property);
+                .formatted(ClusterKeys.HOW_TO_CREATE, property);
     }
 
     /**

@@ -4,9 +4,9 @@ import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryPropert
 import static io.gossipdiscovery.spring.spi.InvalidGossipPropertyException.checked;
 
 import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.internal.seeds.Seeds;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeMetadata;
+import io.gossipdiscovery.spi.node.SeedLists;
 import io.gossipdiscovery.spring.internal.network.BindMapping;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.Preset;
@@ -131,7 +131,7 @@ public final class ConfigMapping {
                         ? text.substring(DNS.length()) + ":" + ownPort(property, properties)
                         : text;
         try {
-            Seeds.parse(seed);
+            SeedLists.check(seed);
             return seed;
         } catch (IllegalArgumentException e) {
             throw new InvalidGossipPropertyException(

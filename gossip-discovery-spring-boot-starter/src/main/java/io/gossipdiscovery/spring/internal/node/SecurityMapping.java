@@ -4,7 +4,7 @@ import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryPropert
 
 import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.config.SecurityConfig;
-import io.gossipdiscovery.internal.encryption.KeySource;
+import io.gossipdiscovery.spi.node.ClusterKeys;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 
@@ -36,7 +36,7 @@ final class SecurityMapping {
     /** Reads the keys, so that the application does not start with an invalid one. */
     static void requireValidKeys(GossipConfig config) {
         boolean isFile = !config.security().keyFile().isBlank();
-        explained(isFile ? "security.key-file" : "security.key", new KeySource(config)::read);
+        explained(isFile ? "security.key-file" : "security.key", () -> ClusterKeys.check(config));
     }
 
     private static void requireResolved(String property, String value) {

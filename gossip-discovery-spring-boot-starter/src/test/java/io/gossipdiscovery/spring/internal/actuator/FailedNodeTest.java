@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.node.Network;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.internal.transport.EventLoopThread;
 import io.gossipdiscovery.internal.transport.Transport;
 import io.gossipdiscovery.messaging.UserEvent;
+import io.gossipdiscovery.spi.node.NodeStarter;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.node.GossipNode;
 
@@ -54,8 +58,13 @@ class FailedNodeTest {
                 .until(() -> health.health().getStatus().equals(Status.UP));
     }
 
-    static class Faults implements SwimListener, Network {
+    static class Faults implements SwimListener, Network, NodeStarter {
         volatile boolean mayBind = true;
+
+        @Override
+        public GossipDiscovery start(GossipConfig config, SeedSource seeds) {
+            return RunningNode.start(config, seeds, this, this);
+        }
 
         @Override
         public void eventReceived(UserEvent event) {
@@ -67,7 +76,7 @@ class FailedNodeTest {
             if (!mayBind) {
                 throw new IOException("a test");
             }
-            return SOCKETS.bind(loop, ip, port);
+            return Network.SOCKETS.bind(loop, ip, port);
         }
     }
 }

@@ -1,8 +1,14 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.config.SeedSource;
+import io.gossipdiscovery.internal.node.Network;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.spi.node.NodeStarter;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
@@ -44,8 +50,13 @@ class Clients {
     }
 
     /** Records which nodes answered a probe. */
-    static final class Answers implements SwimListener {
+    static final class Answers implements SwimListener, NodeStarter {
         final Set<NodeId> from = ConcurrentHashMap.newKeySet();
+
+        @Override
+        public GossipDiscovery start(GossipConfig config, SeedSource seeds) {
+            return RunningNode.start(config, seeds, Network.SOCKETS, this);
+        }
 
         @Override
         public void probeEnded(ProbeResult report) {

@@ -3,10 +3,16 @@ package io.gossipdiscovery.spring.internal.registration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.config.SeedSource;
+import io.gossipdiscovery.internal.node.Network;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.spi.node.NodeStarter;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
 
@@ -71,9 +77,14 @@ class StatusAtShutdownTest {
         return List.copyOf(announced.changes);
     }
 
-    static class Announced implements SwimListener {
+    static class Announced implements SwimListener, NodeStarter {
         final Queue<InstanceStatus> changes = new ConcurrentLinkedQueue<>();
         volatile InstanceStatus last;
+
+        @Override
+        public GossipDiscovery start(GossipConfig config, SeedSource seeds) {
+            return RunningNode.start(config, seeds, Network.SOCKETS, this);
+        }
 
         @Override
         public void memberChanged(Member before, Member after) {

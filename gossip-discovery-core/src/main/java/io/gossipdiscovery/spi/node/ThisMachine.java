@@ -1,5 +1,6 @@
-package io.gossipdiscovery.internal.seeds;
+package io.gossipdiscovery.spi.node;
 
+import io.gossipdiscovery.internal.seeds.Seeds;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.spi.BackgroundLog;
 

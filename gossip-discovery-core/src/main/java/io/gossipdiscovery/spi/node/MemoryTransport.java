@@ -1,4 +1,4 @@
-package io.gossipdiscovery.test.internal;
+package io.gossipdiscovery.spi.node;
 
 import io.gossipdiscovery.internal.metrics.Counters;
 import io.gossipdiscovery.internal.metrics.Counters.Count;

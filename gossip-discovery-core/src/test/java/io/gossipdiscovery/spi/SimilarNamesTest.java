@@ -1,4 +1,4 @@
-package io.gossipdiscovery.internal.common;
+package io.gossipdiscovery.spi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

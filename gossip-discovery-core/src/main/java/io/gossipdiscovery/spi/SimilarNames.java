@@ -1,4 +1,4 @@
-package io.gossipdiscovery.internal.common;
+package io.gossipdiscovery.spi;
 
 import java.util.Collection;
 import java.util.Comparator;

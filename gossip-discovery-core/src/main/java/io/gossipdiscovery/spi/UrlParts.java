@@ -1,4 +1,4 @@
-package io.gossipdiscovery.internal.common;
+package io.gossipdiscovery.spi;
 
 import java.net.URI;
 import java.net.URISyntaxException;

@@ -1,6 +1,9 @@
-package io.gossipdiscovery.test.internal;
+package io.gossipdiscovery.spi.node;
 
-import io.gossipdiscovery.internal.node.Network;
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.config.SeedSource;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.transport.EventLoopThread;
 import io.gossipdiscovery.internal.transport.Transport;
 import io.gossipdiscovery.model.Address;
@@ -20,7 +23,7 @@ import java.util.Set;
  * <p>Networks are separate: the same address can be used in each. Port 0 takes the next free port
  * from {@link #FIRST_PORT}. Thread-safe.
  */
-public final class MemoryNetwork implements Network {
+public final class MemoryNetwork implements NodeStarter {
     /** Port of the first node that binds port 0. */
     public static final int FIRST_PORT = 7946;
 
@@ -29,11 +32,13 @@ public final class MemoryNetwork implements Network {
     private final Map<Address, MemoryTransport> bound = new HashMap<>();
     private Set<Address> cutOff = Set.of();
 
-    /**
-     * @throws IOException if the port is in use, or the address is a wildcard
-     */
     @Override
-    public synchronized Transport bind(EventLoopThread loop, InetAddress ip, int port)
+    public GossipDiscovery start(GossipConfig config, SeedSource seeds) {
+        return RunningNode.start(config, seeds, this::bind);
+    }
+
+    /** Throws if the port is in use, or if the address is a wildcard. */
+    private synchronized Transport bind(EventLoopThread loop, InetAddress ip, int port)
             throws IOException {
         Address wanted = Address.of(ip, port != 0 ? port : FIRST_PORT);
         if (wanted.isWildcard()) {
