@@ -3,7 +3,6 @@ package io.gossipdiscovery.spring.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
@@ -95,8 +94,9 @@ class AdminDiscoveryClientTest {
                                 Duration.ZERO,
                                 ""));
         Instance imported =
-                Instance.of("ledger--us", "far", "127.0.0.1", 8082)
-                        .withMetadata(Map.of(Site.FAIL_OVER, "also", "management.port", "81"));
+                Instance.of("ledger", "far", "127.0.0.1", 8082)
+                        .withMetadata(Map.of("management.port", "81"))
+                        .withRemote(new Instance.Remote("us", true, true, 0));
         node.discovery().held().hold(imported, Holding.ELSEWHERE);
         await().atMost(LIMIT).until(() -> !node.discovery().route("ledger").instances().isEmpty());
 
