@@ -834,6 +834,7 @@
                                 <excludes>
                                     <exclude>*.internal</exclude>
                                     <exclude>io.gossipdiscovery.spi</exclude>
+                                    <exclude>io.gossipdiscovery.spring.spi</exclude>
                                 </excludes>
                                 <postAnalysisScript>${maven.multiModuleProjectDirectory}/.mvn/allowed-api-changes.groovy</postAnalysisScript>
                                 <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>

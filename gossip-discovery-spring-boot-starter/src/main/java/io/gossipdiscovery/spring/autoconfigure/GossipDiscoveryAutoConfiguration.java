@@ -10,6 +10,7 @@ import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
 import io.gossipdiscovery.spring.discovery.InstanceFilter;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.discovery.ChangePublisher;
+import io.gossipdiscovery.spring.internal.discovery.MissingModuleCheck;
 import io.gossipdiscovery.spring.internal.monitoring.AvoidedInstances;
 import io.gossipdiscovery.spring.internal.monitoring.NodeMonitoredInstances;
 import io.gossipdiscovery.spring.internal.network.LoopbackWarning;
@@ -23,6 +24,7 @@ import io.gossipdiscovery.spring.internal.registration.RunnerWarning;
 import io.gossipdiscovery.spring.internal.registration.SettingsRefresh;
 import io.gossipdiscovery.spring.internal.settings.BridgePorts;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.internal.settings.SettingsCheck;
 import io.gossipdiscovery.spring.internal.settings.TestIsolation;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
@@ -89,7 +91,11 @@ public final class GossipDiscoveryAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     GossipConfig gossipConfig(
-            GossipDiscoveryProperties properties, NodeSettings settings, Environment environment) {
+            GossipDiscoveryProperties properties,
+            NodeSettings settings,
+            Environment environment,
+            ObjectProvider<SettingsCheck> check) {
+        check.ifAvailable(SettingsCheck::run);
         LoopbackWarning.check(properties, environment);
         BridgePorts.requireExtension(environment);
         return settings.first(properties);
@@ -186,6 +192,12 @@ public final class GossipDiscoveryAutoConfiguration {
     @ConditionalOnGossipRegistration
     RunnerWarning gossipRunnerWarning(ApplicationContext context) {
         return new RunnerWarning(context, RunnerWarning.LIMIT);
+    }
+
+    @Bean
+    @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
+    MissingModuleCheck gossipMissingModuleCheck(ApplicationContext context) {
+        return new MissingModuleCheck(context);
     }
 
     @Bean

@@ -17,6 +17,7 @@ import io.gossipdiscovery.spring.internal.loadbalancer.CallableInstances;
 import io.gossipdiscovery.spring.internal.registration.GossipAutoServiceRegistration;
 import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.internal.settings.SettingsCheck;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -139,7 +140,7 @@ class ConditionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"gossip.discovery.enabled", "spring.cloud.discovery.enabled"})
-    void eachMainSwitchDisablesEverythingButHidingTheKeys(String property) {
+    void eachMainSwitchDisablesEverythingButHidingTheKeysAndCheckingTheSettings(String property) {
         web.withPropertyValues(property + "=false")
                 .run(
                         context -> {
@@ -150,7 +151,9 @@ class ConditionsTest {
                                             type -> type.getName().startsWith("io.gossipdiscovery"))
                                     .containsExactlyInAnyOrder(
                                             KeySanitizer.class,
-                                            GossipKeySanitizerAutoConfiguration.class);
+                                            GossipKeySanitizerAutoConfiguration.class,
+                                            SettingsCheck.class,
+                                            GossipSettingsCheckAutoConfiguration.class);
                         });
     }
 

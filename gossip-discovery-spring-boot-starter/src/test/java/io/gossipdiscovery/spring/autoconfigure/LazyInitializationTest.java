@@ -23,6 +23,9 @@ class LazyInitializationTest {
     private static final Set<String> ASKED =
             Set.of(
                     "callableInstances", // by the load balancer
+                    "gossipCallTargets", // by the load balancer
+                    "gossipPauseHandler", // by the pause endpoint
+                    "gossipMonitoredInstances", // by Spring Boot Admin
                     "callOutcomes", // by each load-balanced call
                     "gossipRunningCalls", // by each load-balanced call
                     "gossipDiscoveryClient",

@@ -14,6 +14,7 @@ import de.codecentric.boot.admin.server.domain.events.InstanceEvent;
 import de.codecentric.boot.admin.server.domain.events.InstanceStatusChangedEvent;
 import de.codecentric.boot.admin.server.notify.AbstractStatusChangeNotifier;
 
+import io.gossipdiscovery.spring.admin.GossipAdminAutoConfiguration;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.AfterAll;
@@ -21,9 +22,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.LivenessState;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.cloud.netflix.eureka.server.EnableEurekaServer;
@@ -139,6 +143,22 @@ class AdminServerTest {
     @Test
     void anInstanceThatOnlyEurekaKnowsIsListed() {
         awaitStatus("LEGACY", "UP");
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void anAdminServerWithoutOurModuleIsWarned(CapturedOutput output) {
+        String advice = "Add the dependency io.gossipdiscovery:gossip-discovery-spring-boot-admin";
+        try (Applications others = new Applications()) {
+            others.start("admin", Admin.class);
+            assertThat(output).doesNotContain(advice);
+
+            others.start(
+                    "admin",
+                    Admin.class,
+                    "spring.autoconfigure.exclude=" + GossipAdminAutoConfiguration.class.getName());
+            assertThat(output).containsOnlyOnce(advice);
+        }
     }
 
     private static String[] withEureka(String server, String property) {

@@ -1,0 +1,26 @@
+package io.gossipdiscovery.spring.autoconfigure;
+
+import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.internal.settings.SettingsCheck;
+
+import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.SearchStrategy;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+
+/**
+ * Reports settings that do not exist or whose module is missing. Applies even if the node is
+ * switched off, because the check of service names in certificates does too.
+ */
+@AutoConfiguration
+public final class GossipSettingsCheckAutoConfiguration {
+
+    @Bean
+    @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
+    @RegisterReflectionForBinding(GossipDiscoveryProperties.class)
+    SettingsCheck gossipSettingsCheck(ConfigurableApplicationContext context) {
+        return new SettingsCheck(context);
+    }
+}

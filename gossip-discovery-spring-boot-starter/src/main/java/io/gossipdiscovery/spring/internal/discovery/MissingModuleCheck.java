@@ -1,0 +1,99 @@
+package io.gossipdiscovery.spring.internal.discovery;
+
+import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
+import io.gossipdiscovery.spring.discovery.GossipReactiveDiscoveryClient;
+import io.gossipdiscovery.spring.internal.settings.MissingModuleException;
+import io.gossipdiscovery.spring.spi.RegistryMerger;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryClient;
+import org.springframework.cloud.client.discovery.composite.reactive.ReactiveCompositeDiscoveryClient;
+import org.springframework.cloud.client.discovery.simple.SimpleDiscoveryClient;
+import org.springframework.cloud.client.discovery.simple.reactive.SimpleReactiveDiscoveryClient;
+import org.springframework.context.ApplicationContext;
+import org.springframework.util.ClassUtils;
+
+import java.util.List;
+
+/**
+ * Finds the libraries beside which the starter needs one of our optional modules. It runs before
+ * the application registers anywhere, even with lazy initialization.
+ */
+public final class MissingModuleCheck implements SmartInitializingSingleton {
+
+    private static final String ADMIN_LISTENER =
+            "de.codecentric.boot.admin.server.cloud.discovery.InstanceDiscoveryListener";
+    private static final String ADMIN_MODULE =
+            "io.gossipdiscovery.spring.admin.GossipAdminAutoConfiguration";
+
+    private static final Logger log = LoggerFactory.getLogger(MissingModuleCheck.class);
+
+    private final ApplicationContext context;
+
+    public MissingModuleCheck(ApplicationContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public void afterSingletonsInstantiated() {
+        if (!hasBean(RegistryMerger.class.getName())) {
+            context.getBeanProvider(CompositeDiscoveryClient.class)
+                    .forEach(
+                            it ->
+                                    refuseOthers(
+                                            it.getDiscoveryClients(),
+                                            GossipDiscoveryClient.class,
+                                            SimpleDiscoveryClient.class));
+            if (ClassUtils.isPresent("reactor.core.publisher.Flux", context.getClassLoader())) {
+                context.getBeanProvider(ReactiveCompositeDiscoveryClient.class)
+                        .forEach(
+                                it ->
+                                        refuseOthers(
+                                                it.getDiscoveryClients(),
+                                                GossipReactiveDiscoveryClient.class,
+                                                SimpleReactiveDiscoveryClient.class));
+            }
+        }
+        // Admin still works without the module, and no call goes wrong, so a warning is enough.
+        if (hasBean(ADMIN_LISTENER) && !hasBean(ADMIN_MODULE)) {
+            log.warn(
+                    "Spring Boot Admin will not notify you if an instance crashes or becomes unhealthy, because such an instance leaves its list at once. Add the dependency io.gossipdiscovery:gossip-discovery-spring-boot-admin.");
+        }
+    }
+
+    /**
+     * Looks at the members of a composite client, so it finds any registry, but no client that is
+     * switched off. The simple client only has fixed addresses from the settings.
+     */
+    private static void refuseOthers(List<?> members, Class<?> gossip, Class<?> simple) {
+        List<String> others =
+                members.stream()
+                        .filter(it -> !gossip.isInstance(it) && !simple.isInstance(it))
+                        .map(it -> AopProxyUtils.ultimateTargetClass(it).getName())
+                        .toList();
+        if (!others.isEmpty()) {
+            throw new MissingModuleException(
+                    "This application has gossip and another registry's discovery client: "
+                            + String.join(", ", others)
+                            + ". Spring Cloud would use only the first list that is not empty, so some instances would get all calls and others none",
+                    "gossip-discovery-migration",
+                    "It merges the lists. If you need only one registry, remove or disable the other client, or set gossip.discovery.enabled to false.");
+        }
+    }
+
+    private boolean hasBean(String className) {
+        ClassLoader loader = context.getClassLoader();
+        return ClassUtils.isPresent(className, loader)
+                && BeanFactoryUtils.beanNamesForTypeIncludingAncestors(
+                                        context,
+                                        ClassUtils.resolveClassName(className, loader),
+                                        true,
+                                        false)
+                                .length
+                        > 0;
+    }
+}

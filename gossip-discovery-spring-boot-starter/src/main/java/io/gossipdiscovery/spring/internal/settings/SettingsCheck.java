@@ -1,0 +1,111 @@
+package io.gossipdiscovery.spring.internal.settings;
+
+import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.PREFIX;
+
+import io.gossipdiscovery.spring.spi.CallSecurity;
+import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.BeanFactoryInitializer;
+import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+/**
+ * Stops the start if a security setting would have no effect, and warns of each other setting that
+ * does not exist. Those do not stop the start, because applications with different versions of this
+ * library often share their configuration.
+ *
+ * <p>Spring runs this check before it creates the application's beans, even with lazy
+ * initialization. If a bean needs the node earlier, the check runs then.
+ */
+public final class SettingsCheck implements BeanFactoryInitializer<ListableBeanFactory> {
+
+    private static final Logger log = LoggerFactory.getLogger(SettingsCheck.class);
+
+    private final ConfigurableApplicationContext context;
+
+    /** The settings that have caused a warning. A child context shares them with its parent. */
+    private final Set<String> reported;
+
+    private volatile boolean hasPassed;
+
+    public SettingsCheck(ConfigurableApplicationContext context) {
+        this.context = context;
+        ApplicationContext parent = context.getParent();
+        SettingsCheck ofParent =
+                parent == null ? null : parent.getBeanProvider(SettingsCheck.class).getIfUnique();
+        this.reported = ofParent == null ? ConcurrentHashMap.newKeySet() : ofParent.reported;
+    }
+
+    @Override
+    public void initialize(ListableBeanFactory beans) {
+        run();
+    }
+
+    /** Runs the check, unless it has already passed. */
+    public void run() {
+        if (hasPassed) {
+            return;
+        }
+        List<UnknownSetting> unknown = UnknownSetting.findIn(context.getEnvironment());
+        for (UnknownSetting it : unknown) {
+            if (!it.isSecurity() && reported.add(it.identity())) {
+                log.warn(
+                        "{} is ignored, because this version has no such setting. Did you mean {}? It is set in \"{}\".",
+                        it.name(),
+                        it.nearest(),
+                        it.source());
+            }
+        }
+        refuse(unknown.stream().filter(UnknownSetting::isSecurity).toList());
+        requireVerifiedNames(PREFIX + ".security.verify.bundle");
+        requireVerifiedNames(PREFIX + ".security.verify.name");
+        hasPassed = true;
+    }
+
+    private static void refuse(List<UnknownSetting> security) {
+        if (!security.isEmpty()) {
+            throw new InvalidGossipPropertyException(
+                    security.get(0).name(),
+                    "looks like a security setting, but there is no setting with this name. The application would run without the protection that it is meant to give",
+                    security.stream()
+                            .map(
+                                    it ->
+                                            "In \"%s\", rename %s to %s, or remove it."
+                                                    .formatted(
+                                                            it.source(), it.name(), it.nearest()))
+                            .collect(Collectors.joining(System.lineSeparator())));
+        }
+    }
+
+    /** Looks for the bean and not for the jar, because its auto-configuration may be excluded. */
+    private void requireVerifiedNames(String property) {
+        boolean isSet =
+                !Binder.get(context.getEnvironment())
+                        .bind(property, String.class)
+                        .orElseGet(() -> "")
+                        .isBlank();
+        if (isSet
+                && BeanFactoryUtils.beanNamesForTypeIncludingAncestors(
+                                        context, CallSecurity.class, true, false)
+                                .length
+                        == 0) {
+            throw new MissingModuleException(
+                    property
+                            + " is set, but nothing checks the names in certificates, so any member could receive the calls to any service",
+                    "gossip-discovery-verified-names",
+                    "If calls need no such check, remove the settings below "
+                            + PREFIX
+                            + ".security.verify.");
+        }
+    }
+}

@@ -1,0 +1,199 @@
+package io.gossipdiscovery.spring.internal.settings;
+
+import io.gossipdiscovery.spring.internal.settings.KnownSetting.Shape;
+
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyState;
+import org.springframework.core.env.CompositePropertySource;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.EnumerablePropertySource;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.PropertySource;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A property that looks like one of our settings, but that nothing reads. It holds no value,
+ * because that may be a secret.
+ *
+ * @param name the name as it was written
+ * @param source the name of its property source
+ * @param nearest the setting that was probably meant, in the spelling that this source needs
+ * @param isSecurity whether a security setting was meant
+ * @param identity a text that is the same for each spelling of the name
+ */
+record UnknownSetting(
+        String name, String source, String nearest, boolean isSecurity, String identity) {
+
+    /** The variables that Kubernetes sets for each service, except for {@code NAME_PORT}. */
+    private static final Pattern SERVICE_VARIABLE =
+            Pattern.compile(
+                    "\\w+_(SERVICE_(HOST|PORT(_\\w+)?)|PORT_\\d+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?)");
+
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^:}$]+)");
+
+    /** A key becomes part of a name if the separator before it is mistyped. */
+    private static final Pattern SECRET_IN_NAME = Pattern.compile("(?<=[:= ]).+|[A-Za-z0-9+/]{43}");
+
+    /** The name of a source may be a URL with a password. */
+    private static final Pattern SECRET_IN_SOURCE = Pattern.compile("(?<=//)[^/]+(?=@)");
+
+    /**
+     * Returns each unknown setting once, as it appears in the source with the highest precedence.
+     */
+    static List<UnknownSetting> findIn(ConfigurableEnvironment environment) {
+        List<Property> unread = new ArrayList<>();
+        Set<String> inPlaceholders = new HashSet<>();
+        for (Property property :
+                environment.getPropertySources().stream()
+                        .flatMap(Property::allOf)
+                        .filter(Property::mayBeOurs)
+                        .toList()) {
+            if (KnownSetting.ALL.stream().anyMatch(property::isBoundTo)) {
+                PLACEHOLDER
+                        .matcher(property.value())
+                        .results()
+                        .forEach(it -> inPlaceholders.add(new WrittenName(it.group(1)).identity()));
+            } else if (!property.isServiceVariable() && !property.isEmptyGroup()) {
+                unread.add(property);
+            }
+        }
+
+        // A name in the placeholder of a real setting is read through that setting.
+        Set<String> skipped = new HashSet<>(inPlaceholders);
+        List<UnknownSetting> found = new ArrayList<>();
+        for (Property property : unread) {
+            boolean isSecurity = property.written.meansSecurity(property.value());
+            if ((isSecurity || property.written.isBelowPrefix())
+                    && skipped.add(property.written.identity())) {
+                found.add(
+                        new UnknownSetting(
+                                SECRET_IN_NAME.matcher(property.name).replaceAll("******"),
+                                SECRET_IN_SOURCE
+                                        .matcher(property.source.getName())
+                                        .replaceAll("******"),
+                                property.spell(property.written.nearest(isSecurity)),
+                                isSecurity,
+                                property.written.identity()));
+            }
+        }
+        return found;
+    }
+
+    /**
+     * One entry of a property source.
+     *
+     * @param prefix what the source demands before each name, such as {@code SHOP_} after {@code
+     *     SpringApplication.setEnvironmentPrefix("shop")}. Usually empty
+     */
+    private record Property(
+            PropertySource<?> source, String prefix, String name, WrittenName written) {
+
+        static Stream<Property> allOf(PropertySource<?> source) {
+            if (source instanceof CompositePropertySource composite) {
+                return composite.getPropertySources().stream().flatMap(Property::allOf);
+            }
+            if (!(source instanceof EnumerablePropertySource<?> listed)) {
+                return Stream.empty();
+            }
+            // The full name lets the build for Spring Boot 3 replace this type.
+            String given =
+                    source instanceof org.springframework.boot.env.PropertySourceInfo info
+                            ? info.getPrefix()
+                            : null;
+            String prefix = given == null || given.isBlank() ? "" : asVariable(given) + "_";
+            return Stream.of(listed.getPropertyNames())
+                    .map(
+                            name ->
+                                    new Property(
+                                            source,
+                                            prefix,
+                                            name,
+                                            new WrittenName(
+                                                    name.startsWith(prefix)
+                                                            ? name.substring(prefix.length())
+                                                            : name)));
+        }
+
+        boolean mayBeOurs() {
+            return written.mentionsUs() || written.identity().endsWith("verifyname");
+        }
+
+        String value() {
+            return Objects.toString(source.getProperty(name), "");
+        }
+
+        boolean isServiceVariable() {
+            return SERVICE_VARIABLE.matcher(name).matches()
+                    || name.endsWith("_PORT") && value().matches("(tcp|udp|sctp)://.*");
+        }
+
+        /** YAML gives an empty value to a group whose entries are all commented out. */
+        boolean isEmptyGroup() {
+            return written.isGroup() && value().isEmpty();
+        }
+
+        /**
+         * Asks Spring Boot whether it would read the setting from a source that has only this
+         * entry. So we need no copy of its rules for relaxed names.
+         */
+        boolean isBoundTo(KnownSetting setting) {
+            if (!name.startsWith(prefix)
+                    || !written.identity().contains(String.join("", setting.words()))) {
+                return false;
+            }
+            Map<String, Object> entry = Map.of(name.substring(prefix.length()), "");
+            ConfigurationPropertySource alone =
+                    Objects.requireNonNull(
+                            ConfigurationPropertySource.from(
+                                    isVariable()
+                                            ? new SystemEnvironmentPropertySource(
+                                                    source.getName(), entry)
+                                            : new MapPropertySource(source.getName(), entry)));
+            Predicate<ConfigurationPropertyName> isFound =
+                    it -> alone.getConfigurationProperty(it) != null;
+            List<String> indexes = written.indexes;
+            ConfigurationPropertyName real = setting.name(firstIndex());
+            return switch (setting.shape()) {
+                case VALUE -> isFound.test(real);
+                case LIST ->
+                        isFound.test(real)
+                                || !indexes.isEmpty()
+                                        && isFound.test(
+                                                real.append(
+                                                        "["
+                                                                + indexes.get(indexes.size() - 1)
+                                                                + "]"));
+                case MAP -> alone.containsDescendantOf(real) == ConfigurationPropertyState.PRESENT;
+            };
+        }
+
+        String spell(KnownSetting setting) {
+            String real = setting.name(firstIndex()) + (setting.shape() == Shape.MAP ? ".*" : "");
+            return isVariable() ? prefix + asVariable(real) : real;
+        }
+
+        private static String asVariable(String name) {
+            return name.replaceAll("[-\\]]", "").replaceAll("[.\\[]", "_").toUpperCase(Locale.ROOT);
+        }
+
+        private String firstIndex() {
+            return written.indexes.isEmpty() ? "0" : written.indexes.get(0);
+        }
+
+        private boolean isVariable() {
+            return source instanceof SystemEnvironmentPropertySource;
+        }
+    }
+}

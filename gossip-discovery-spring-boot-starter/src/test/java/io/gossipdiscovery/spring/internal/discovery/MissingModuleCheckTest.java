@@ -1,0 +1,122 @@
+package io.gossipdiscovery.spring.internal.discovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.gossipdiscovery.spring.Applications;
+import io.gossipdiscovery.spring.Applications.WebApplication;
+import io.gossipdiscovery.spring.internal.settings.MissingModuleException;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
+import org.springframework.context.ConfigurableApplicationContext;
+
+import reactor.core.publisher.Flux;
+
+import java.util.List;
+
+/** An application with another registry needs the migration module, which these tests lack. */
+@ExtendWith(OutputCaptureExtension.class)
+class MissingModuleCheckTest {
+
+    private final Applications applications = new Applications();
+
+    @AfterEach
+    void close() {
+        applications.close();
+    }
+
+    @Test
+    void eurekasClientStopsTheStart(CapturedOutput output) {
+        assertThatThrownBy(() -> startWithEureka("gossip.discovery.enabled=true"));
+
+        assertThat(output)
+                .containsSubsequence(
+                        "APPLICATION FAILED TO START",
+                        "EurekaDiscoveryClient",
+                        "Action:",
+                        "Add the dependency io.gossipdiscovery:gossip-discovery-migration");
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {BlockingRegistry.class, ReactiveRegistry.class})
+    void anyOtherClientStopsTheStartAlsoWithLazyInitialization(Class<?> client) {
+        assertThatThrownBy(
+                        () ->
+                                applications.start(
+                                        "shop",
+                                        new Class<?>[] {WebApplication.class, client},
+                                        "spring.main.lazy-initialization=true"))
+                .isInstanceOf(MissingModuleException.class)
+                .hasMessageContainingAll(client.getName(), "gossip-discovery-migration");
+    }
+
+    @Test
+    void aDisabledClientAndFixedAddressesNeedNoModule() {
+        ConfigurableApplicationContext shop =
+                applications.start(
+                        "shop",
+                        "eureka.client.enabled=false",
+                        "spring.cloud.discovery.client.simple.instances.stock[0].uri=http://127.0.0.1:1");
+
+        assertThat(shop.getBean(DiscoveryClient.class).getInstances("stock")).hasSize(1);
+    }
+
+    @Test
+    void eurekaAloneNeedsNoModule() {
+        assertThat(startWithEureka("gossip.discovery.enabled=false").isRunning()).isTrue();
+    }
+
+    private ConfigurableApplicationContext startWithEureka(String setting) {
+        return applications.start(
+                "shop",
+                setting,
+                "eureka.client.enabled=true",
+                "eureka.client.register-with-eureka=false",
+                "eureka.client.fetch-registry=false",
+                "eureka.client.service-url.defaultZone=http://127.0.0.1:1/eureka/",
+                "logging.level.com.netflix=off");
+    }
+
+    static final class BlockingRegistry implements DiscoveryClient {
+        @Override
+        public String description() {
+            return "blocking";
+        }
+
+        @Override
+        public List<ServiceInstance> getInstances(String service) {
+            return List.of();
+        }
+
+        @Override
+        public List<String> getServices() {
+            return List.of();
+        }
+    }
+
+    static final class ReactiveRegistry implements ReactiveDiscoveryClient {
+        @Override
+        public String description() {
+            return "reactive";
+        }
+
+        @Override
+        public Flux<ServiceInstance> getInstances(String service) {
+            return Flux.empty();
+        }
+
+        @Override
+        public Flux<String> getServices() {
+            return Flux.empty();
+        }
+    }
+}

@@ -1,0 +1,184 @@
+package io.gossipdiscovery.spring.internal.settings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.gossipdiscovery.spring.Applications;
+import io.gossipdiscovery.spring.autoconfigure.GossipSettingsCheckAutoConfiguration;
+import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.PropertySource;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+
+/** What an application is told about its settings when it starts. */
+@ExtendWith(OutputCaptureExtension.class)
+class SettingsCheckTest {
+
+    private static final String KEY = "A".repeat(43) + "=";
+    private static final String YAML =
+            "gossip:\n  discovery:\n    secuirty:\n      key:\n        - " + KEY + "\n";
+
+    @TempDir Path directory;
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "spring.main.lazy-initialization=false",
+                "spring.main.lazy-initialization=true",
+                "gossip.discovery.enabled=false"
+            })
+    void aMisplacedSecuritySettingStopsTheStart(String setting, CapturedOutput output) {
+        startFails(
+                setting,
+                "gossip.discovery.verify.name=spiffe://shop/{service}",
+                "gossip.discovery.verify.bundle=shop");
+
+        assertThat(output)
+                .containsSubsequence(
+                        "APPLICATION FAILED TO START", "looks like a security setting", "Action:")
+                .contains(
+                        "rename gossip.discovery.verify.name to gossip.discovery.security.verify.name")
+                .contains(
+                        "rename gossip.discovery.verify.bundle to gossip.discovery.security.verify.bundle");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"bundle", "name"})
+    void verifiedNamesNeedTheirModule(String setting, CapturedOutput output) {
+        startFails(
+                "gossip.discovery.enabled=" + setting.equals("name"),
+                "spring.main.lazy-initialization=true",
+                "gossip.discovery.security.verify." + setting + "=shop");
+
+        assertThat(output)
+                .containsSubsequence(
+                        "APPLICATION FAILED TO START",
+                        "security.verify." + setting + " is set",
+                        "Action:",
+                        "Add the dependency io.gossipdiscovery:gossip-discovery-verified-names");
+    }
+
+    @Test
+    void theFileOfAProfileIsChecked(CapturedOutput output) throws IOException {
+        Files.writeString(directory.resolve("application-prod.yaml"), YAML);
+        String location = "--spring.config.additional-location=" + directory.toUri();
+        onlyTheCheck().run(location).close();
+
+        assertRefused(onlyTheCheck(), location, "--spring.profiles.active=prod");
+        assertThat(output)
+                .containsSubsequence("application-prod.yaml", "to gossip.discovery.security.key,")
+                .doesNotContain(KEY);
+    }
+
+    @Test
+    void importsAreChecked(CapturedOutput output) throws IOException {
+        Path file = Files.writeString(directory.resolve("more.yaml"), YAML);
+        Path tree = Files.createDirectories(directory.resolve("tree/gossip/security"));
+        Files.writeString(tree.resolve("key"), KEY);
+
+        assertRefused(onlyTheCheck(), "--spring.config.import=" + file.toUri());
+        assertRefused(
+                onlyTheCheck(),
+                "--spring.config.import=configtree:" + directory.resolve("tree") + "/");
+        assertThat(output).doesNotContain(KEY);
+    }
+
+    @Test
+    void aPropertySourceOfTheApplicationIsCheckedBeforeItsBeansAreCreated() throws IOException {
+        Path file =
+                Files.writeString(directory.resolve("more.properties"), "gossip.security.key=x");
+
+        assertRefused(onlyTheCheck().sources(WithPropertySource.class), "--file=" + file.toUri());
+    }
+
+    @Test
+    void variablesNeedTheApplicationsOwnPrefixIfItHasOne(CapturedOutput output) {
+        Map<String, Object> variables = Map.of("SHOP_GOSSIP_DISCOVERY_SECURITY_KEY", KEY);
+
+        try (ConfigurableApplicationContext context =
+                withVariables(variables).environmentPrefix("shop").run()) {
+            assertThat(
+                            Binder.get(context.getEnvironment())
+                                    .bind("gossip.discovery.security.key", String.class)
+                                    .get())
+                    .isEqualTo(KEY);
+        }
+        assertRefused(withVariables(variables));
+        assertRefused(
+                withVariables(Map.of("GOSSIP_DISCOVERY_SECURITY_KEY", KEY))
+                        .environmentPrefix("shop"));
+        assertThat(output).contains("to SHOP_GOSSIP_DISCOVERY_SECURITY_KEY");
+    }
+
+    @Test
+    void anotherUnknownSettingCausesOneWarning(CapturedOutput output) {
+        try (Applications applications = new Applications()) {
+            ConfigurableApplicationContext parent =
+                    applications.start("shop", "gossip.discovery.clsuter=confidential");
+            onlyTheCheck().parent(parent).run("--gossip.discovery.clsuter=confidential").close();
+        }
+
+        assertThat(output.getAll().lines().filter(line -> line.contains("no such setting")))
+                .singleElement()
+                .asString()
+                .containsSubsequence(
+                        "WARN", "gossip.discovery.clsuter", "gossip.discovery.cluster?")
+                .doesNotContain("confidential");
+    }
+
+    private static void startFails(String... settings) {
+        try (Applications applications = new Applications()) {
+            assertThatThrownBy(() -> applications.start("shop", settings));
+        }
+    }
+
+    private static void assertRefused(SpringApplicationBuilder application, String... arguments) {
+        assertThatThrownBy(() -> application.run(arguments))
+                .isInstanceOf(InvalidGossipPropertyException.class);
+    }
+
+    private static SpringApplicationBuilder withVariables(Map<String, Object> variables) {
+        StandardEnvironment environment = new StandardEnvironment();
+        String name = StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
+        environment
+                .getPropertySources()
+                .replace(name, new SystemEnvironmentPropertySource(name, variables));
+        return onlyTheCheck().environment(environment);
+    }
+
+    private static SpringApplicationBuilder onlyTheCheck() {
+        return new SpringApplicationBuilder(OnlyTheCheck.class)
+                .web(WebApplicationType.NONE)
+                .registerShutdownHook(false);
+    }
+
+    @ImportAutoConfiguration(GossipSettingsCheckAutoConfiguration.class)
+    static class OnlyTheCheck {}
+
+    @PropertySource("${file}")
+    static class WithPropertySource {
+        @Bean
+        Object caller() {
+            throw new AssertionError("This bean could have made a call");
+        }
+    }
+}
