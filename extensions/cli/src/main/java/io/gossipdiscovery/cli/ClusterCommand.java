@@ -1,6 +1,6 @@
 package io.gossipdiscovery.cli;
 
-import io.gossipdiscovery.cli.internal.Cluster;
+import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.spi.SimilarNames;
 
 import picocli.CommandLine.ParentCommand;
@@ -15,10 +15,11 @@ abstract class ClusterCommand implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // set by picocli
     Gossip gossip;
 
-    abstract Answer ask(Cluster cluster) throws Cluster.NoAnswerException, InterruptedException;
+    abstract Answer ask(ClusterClient cluster)
+            throws ClusterClient.NoAnswerException, InterruptedException;
 
     @Override
-    public Integer call() throws Cluster.NoAnswerException, InterruptedException {
+    public Integer call() throws ClusterClient.NoAnswerException, InterruptedException {
         Answer answer = ask(gossip.cluster());
         gossip.print(answer);
         return answer.isYes() ? 0 : 1;

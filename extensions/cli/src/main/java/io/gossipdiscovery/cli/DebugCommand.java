@@ -1,9 +1,9 @@
 package io.gossipdiscovery.cli;
 
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.cli.internal.Cluster;
-import io.gossipdiscovery.cli.internal.Past;
-import io.gossipdiscovery.cli.internal.View;
+import io.gossipdiscovery.cli.internal.ClusterClient;
+import io.gossipdiscovery.cli.internal.ClusterView;
+import io.gossipdiscovery.cli.internal.RecentlyEnded;
 import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
@@ -35,7 +35,7 @@ final class DebugCommand extends ClusterCommand {
     private Path file = Path.of("");
 
     @Override
-    Answer ask(Cluster cluster) throws Cluster.NoAnswerException, InterruptedException {
+    Answer ask(ClusterClient cluster) throws ClusterClient.NoAnswerException, InterruptedException {
         Map<String, Object> data = new LinkedHashMap<>();
         List<String> text = new ArrayList<>();
         collect(cluster)
@@ -65,19 +65,22 @@ final class DebugCommand extends ClusterCommand {
         }
     }
 
-    private static Map<String, Answer> collect(Cluster cluster)
-            throws Cluster.NoAnswerException, InterruptedException {
-        View view = cluster.view();
-        Past past = Past.of(cluster, view);
+    private static Map<String, Answer> collect(ClusterClient cluster)
+            throws ClusterClient.NoAnswerException, InterruptedException {
+        ClusterView view = cluster.view();
+        RecentlyEnded recentlyEnded = RecentlyEnded.of(cluster, view);
         Map<String, Answer> parts = new LinkedHashMap<>();
         parts.put("command line", Answer.of(about(cluster.config())));
-        parts.put("members known to " + view.node(), MembersCommand.list(view, past));
-        parts.put("services", ServicesCommand.listAll(view.catalog(), past, past.services(view)));
+        parts.put("members known to " + view.node(), MembersCommand.list(view, recentlyEnded));
+        parts.put(
+                "services",
+                ServicesCommand.listAll(
+                        view.catalog(), recentlyEnded, recentlyEnded.services(view)));
         Catalog catalog = view.catalog();
         if (!catalog.sites().isEmpty()) {
             parts.put("sites", SitesCommand.list(catalog, catalog.sites()));
         }
-        cluster.ask(view.live(), (reader, node) -> new View(node, reader.members(node)))
+        cluster.ask(view.live(), (reader, node) -> new ClusterView(node, reader.members(node)))
                 .forEach((node, it) -> parts.put("diff " + node, DiffCommand.compare(view, it)));
         parts.put("settings", SettingsCommand.compare(cluster, view));
         parts.put("reach", ReachCommand.check(cluster, view));

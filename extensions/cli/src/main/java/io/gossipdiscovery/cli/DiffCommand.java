@@ -1,8 +1,8 @@
 package io.gossipdiscovery.cli;
 
-import io.gossipdiscovery.cli.internal.Cluster;
+import io.gossipdiscovery.cli.internal.ClusterClient;
+import io.gossipdiscovery.cli.internal.ClusterView;
 import io.gossipdiscovery.cli.internal.Table;
-import io.gossipdiscovery.cli.internal.View;
 import io.gossipdiscovery.model.Address;
 
 import picocli.CommandLine.Command;
@@ -33,11 +33,11 @@ final class DiffCommand extends ClusterCommand {
     record Difference(String what, String first, String second) {}
 
     @Override
-    Answer ask(Cluster cluster) throws Cluster.NoAnswerException {
+    Answer ask(ClusterClient cluster) throws ClusterClient.NoAnswerException {
         return compare(cluster.view(first), cluster.view(second));
     }
 
-    static Answer compare(View a, View b) {
+    static Answer compare(ClusterView a, ClusterView b) {
         Table table = new Table("what", a.node().toString(), b.node().toString());
         List<Difference> differences = differences(a.facts(), b.facts());
         differences.forEach(it -> table.add(it.what, it.first, it.second));

@@ -2,10 +2,10 @@ package io.gossipdiscovery.cli;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.cli.internal.Cluster;
-import io.gossipdiscovery.cli.internal.Past;
+import io.gossipdiscovery.cli.internal.ClusterClient;
+import io.gossipdiscovery.cli.internal.ClusterView;
+import io.gossipdiscovery.cli.internal.RecentlyEnded;
 import io.gossipdiscovery.cli.internal.Table;
-import io.gossipdiscovery.cli.internal.View;
 import io.gossipdiscovery.diagnostics.EndedInstance;
 import io.gossipdiscovery.diagnostics.MemberDetails;
 import io.gossipdiscovery.model.Address;
@@ -42,16 +42,16 @@ final class ExplainCommand extends ClusterCommand {
     private String subject = "";
 
     @Override
-    Answer ask(Cluster cluster) throws Cluster.NoAnswerException, InterruptedException {
-        View view = cluster.view();
-        Past past = Past.of(cluster, view);
-        SortedSet<String> services = past.services(view);
+    Answer ask(ClusterClient cluster) throws ClusterClient.NoAnswerException, InterruptedException {
+        ClusterView view = cluster.view();
+        RecentlyEnded recentlyEnded = RecentlyEnded.of(cluster, view);
+        SortedSet<String> services = recentlyEnded.services(view);
         if (services.contains(subject)) {
             String service = services.tailSet(subject).first();
-            return new ServiceExplanation(cluster, view, past, service).answer();
+            return new ServiceExplanation(cluster, view, recentlyEnded, service).answer();
         }
         if (!view.catalog().all(subject).isEmpty()) { // a name with the own site
-            return new ServiceExplanation(cluster, view, past, subject).answer();
+            return new ServiceExplanation(cluster, view, recentlyEnded, subject).answer();
         }
         Optional<Member> member = view.find(subject);
         Optional<CatalogEntry> held = view.findHeld(subject);
@@ -62,7 +62,7 @@ final class ExplainCommand extends ClusterCommand {
         Optional<EndedInstance> ended =
                 member.filter(it -> it.status() != MemberStatus.LEFT).isPresent()
                         ? Optional.empty()
-                        : past.find(subject);
+                        : recentlyEnded.find(subject);
         if (ended.isPresent()) {
             return explain(cluster, view, ended.get());
         }
@@ -76,19 +76,20 @@ final class ExplainCommand extends ClusterCommand {
         }
         String sentence = "No service, instance or node is called " + subject + ".";
         boolean isLikeService = !SimilarNames.of(subject, services).isEmpty();
-        return Answer.unknown(sentence, subject, isLikeService ? services : ids(view, past));
+        return Answer.unknown(
+                sentence, subject, isLikeService ? services : ids(view, recentlyEnded));
     }
 
     private static Answer explain(Catalog catalog, CatalogEntry held) {
         Instance instance = held.instance();
         boolean isFailover = instance.remote().filter(Instance.Remote::isFailover).isPresent();
         String name = isFailover ? instance.service() : instance.qualifiedService();
-        String called = ServicesCommand.called(View.route(catalog, name), held);
+        String called = ServicesCommand.called(ClusterView.route(catalog, name), held);
         Table table = new Table("instance", "address", "status", "holder", "called");
         table.add(
                 ClientView.of(name, instance).id(),
-                View.address(instance),
-                View.status(held),
+                ClusterView.address(instance),
+                ClusterView.status(held),
                 held.node().address().toString(),
                 called);
         List<String> text = new ArrayList<>(table.text());
@@ -99,39 +100,42 @@ final class ExplainCommand extends ClusterCommand {
         return new Answer(called.startsWith("yes"), table.data(), text);
     }
 
-    private static List<String> ids(View view, Past past) {
+    private static List<String> ids(ClusterView view, RecentlyEnded recentlyEnded) {
         return Stream.concat(
                         view.members().stream().flatMap(member -> member.instances().stream()),
-                        past.instances().stream().map(EndedInstance::instance))
+                        recentlyEnded.instances().stream().map(EndedInstance::instance))
                 .map(Instance::id)
                 .toList();
     }
 
-    private static Answer explain(Cluster cluster, View view, EndedInstance ended)
+    private static Answer explain(ClusterClient cluster, ClusterView view, EndedInstance ended)
             throws InterruptedException {
         Address address = ended.node().address();
         List<String> text = new ArrayList<>();
-        text.add("%s (%s) %s".formatted(ended.instance().name(), address, Past.how(ended)));
+        text.add(
+                "%s (%s) %s".formatted(ended.instance().name(), address, RecentlyEnded.how(ended)));
         view.find(address.toString())
                 .filter(it -> it.status().isLive() && it.id().address().equals(address))
                 .ifPresent(it -> text.add(it.name() + " has its address now"));
         Map<Address, Optional<MemberDetails>> reports =
                 new TreeMap<>(reports(cluster, view, address));
-        reports.replaceAll((node, report) -> report.map(it -> Past.only(ended, it)));
+        reports.replaceAll((node, report) -> report.map(it -> RecentlyEnded.only(ended, it)));
         Table table = new Table("node", "status", "history");
-        reports.forEach((node, it) -> table.add(node.toString(), Past.status(ended), history(it)));
+        reports.forEach(
+                (node, it) -> table.add(node.toString(), RecentlyEnded.status(ended), history(it)));
         text.addAll(longestHistory(reports).orElse(List.of()));
         return new Answer(false, table.data(), text);
     }
 
     /** Asks all other nodes about the member at an address. */
     private static Map<Address, Optional<MemberDetails>> reports(
-            Cluster cluster, View view, Address address) throws InterruptedException {
+            ClusterClient cluster, ClusterView view, Address address) throws InterruptedException {
         List<Address> others = view.live().stream().filter(it -> !it.equals(address)).toList();
         return cluster.ask(others, (reader, node) -> reader.details(node, address));
     }
 
-    static Answer explain(Cluster cluster, View view, Member member) throws InterruptedException {
+    static Answer explain(ClusterClient cluster, ClusterView view, Member member)
+            throws InterruptedException {
         Address address = member.id().address();
         long others = view.live().stream().filter(it -> !it.equals(address)).count();
         Map<Address, Optional<MemberDetails>> reports = reports(cluster, view, address);
@@ -139,7 +143,8 @@ final class ExplainCommand extends ClusterCommand {
         SortedMap<String, List<String>> nodesByStatus = new TreeMap<>();
         reports.forEach(
                 (node, report) -> {
-                    String status = report.map(it -> View.text(it.status())).orElse("unknown");
+                    String status =
+                            report.map(it -> ClusterView.text(it.status())).orElse("unknown");
                     table.add(node.toString(), status, history(report));
                     nodesByStatus
                             .computeIfAbsent(status, key -> new ArrayList<>())

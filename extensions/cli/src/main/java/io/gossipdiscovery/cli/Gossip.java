@@ -4,8 +4,8 @@ import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 
 import io.gossipdiscovery.cli.ClusterCommand.Answer;
-import io.gossipdiscovery.cli.internal.Cluster;
-import io.gossipdiscovery.cli.internal.Ports;
+import io.gossipdiscovery.cli.internal.ClusterClient;
+import io.gossipdiscovery.cli.internal.DefaultPort;
 import io.gossipdiscovery.cli.node.AgentCommand;
 import io.gossipdiscovery.cli.node.RunCommand;
 import io.gossipdiscovery.cli.node.SharedOptions;
@@ -66,7 +66,7 @@ import java.util.regex.Pattern;
             RunCommand.class
         })
 public final class Gossip implements Callable<Integer>, SharedOptions {
-    static final String KEY_VARIABLE = Cluster.KEY_VARIABLE;
+    static final String KEY_VARIABLE = ClusterClient.KEY_VARIABLE;
 
     private static final int WRONG_USAGE = 2;
     private static final int NO_ANSWER = 3;
@@ -149,7 +149,8 @@ public final class Gossip implements Callable<Integer>, SharedOptions {
                         return super.parseArgs(withoutFilesAfterOptions(arguments));
                     }
                 };
-        return program.registerConverter(Address.class, it -> Address.parse(Ports.withPort(it)))
+        return program.registerConverter(
+                        Address.class, it -> Address.parse(DefaultPort.withPort(it)))
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setParameterExceptionHandler(
                         (e, arguments) -> {
@@ -161,7 +162,7 @@ public final class Gossip implements Callable<Integer>, SharedOptions {
                         })
                 .setExecutionExceptionHandler(
                         (e, command, parsed) -> {
-                            if (e instanceof Cluster.NoAnswerException) {
+                            if (e instanceof ClusterClient.NoAnswerException) {
                                 printError(command, String.valueOf(e.getMessage()));
                                 return NO_ANSWER;
                             }
@@ -209,14 +210,14 @@ public final class Gossip implements Callable<Integer>, SharedOptions {
     }
 
     /** Returns the cluster that the options name. */
-    Cluster cluster() {
+    ClusterClient cluster() {
         try {
-            return new Cluster(
+            return new ClusterClient(
                     applyTo(GossipConfig.lan())
                             .seeds(
                                     seeds.isEmpty()
-                                            ? Ports.local()
-                                            : seeds.stream().map(Ports::seed).toList()));
+                                            ? DefaultPort.local()
+                                            : seeds.stream().map(DefaultPort::seed).toList()));
         } catch (IllegalArgumentException e) {
             throw wrongUsage(
                     String.valueOf(e.getMessage())

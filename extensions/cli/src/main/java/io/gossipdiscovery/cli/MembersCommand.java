@@ -1,10 +1,10 @@
 package io.gossipdiscovery.cli;
 
 import io.gossipdiscovery.catalog.Site;
-import io.gossipdiscovery.cli.internal.Cluster;
-import io.gossipdiscovery.cli.internal.Past;
+import io.gossipdiscovery.cli.internal.ClusterClient;
+import io.gossipdiscovery.cli.internal.ClusterView;
+import io.gossipdiscovery.cli.internal.RecentlyEnded;
 import io.gossipdiscovery.cli.internal.Table;
-import io.gossipdiscovery.cli.internal.View;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeMetadata;
@@ -19,12 +19,12 @@ import java.util.List;
 @Command(name = "members", description = "Lists all nodes, also those that died in the last hour.")
 final class MembersCommand extends ClusterCommand {
     @Override
-    Answer ask(Cluster cluster) throws Cluster.NoAnswerException, InterruptedException {
-        View view = cluster.view();
-        return list(view, Past.of(cluster, view));
+    Answer ask(ClusterClient cluster) throws ClusterClient.NoAnswerException, InterruptedException {
+        ClusterView view = cluster.view();
+        return list(view, RecentlyEnded.of(cluster, view));
     }
 
-    static Answer list(View view, Past past) {
+    static Answer list(ClusterView view, RecentlyEnded recentlyEnded) {
         Table table = new Table("node", "status", "instances", "zone", "started");
         List<Site> sites = view.catalog().sites();
         view.members().stream()
@@ -33,8 +33,8 @@ final class MembersCommand extends ClusterCommand {
                         member ->
                                 table.add(
                                         member.id().address().toString(),
-                                        View.text(member.status()),
-                                        names(member, past, sites),
+                                        ClusterView.text(member.status()),
+                                        names(member, recentlyEnded, sites),
                                         zone(member),
                                         member.id()
                                                 .started()
@@ -44,9 +44,11 @@ final class MembersCommand extends ClusterCommand {
     }
 
     /** A node removes its instances before it leaves, so their names come from the past. */
-    private static List<String> names(Member member, Past past, List<Site> sites) {
+    private static List<String> names(
+            Member member, RecentlyEnded recentlyEnded, List<Site> sites) {
         boolean isNameless = !member.status().isLive() && member.instances().isEmpty();
-        List<Instance> instances = isNameless ? past.ofNode(member.id()) : member.instances();
+        List<Instance> instances =
+                isNameless ? recentlyEnded.ofNode(member.id()) : member.instances();
         List<String> names = new ArrayList<>(instances.stream().map(Instance::name).toList());
         List<String> linked =
                 sites.stream()

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.cli;
 
-import io.gossipdiscovery.cli.internal.Cluster;
-import io.gossipdiscovery.cli.internal.View;
+import io.gossipdiscovery.cli.internal.ClusterClient;
+import io.gossipdiscovery.cli.internal.ClusterView;
 import io.gossipdiscovery.diagnostics.MemberDetails;
 import io.gossipdiscovery.diagnostics.MemberDetails.Traffic;
 import io.gossipdiscovery.model.Address;
@@ -44,12 +44,12 @@ final class ReachCommand extends ClusterCommand {
     }
 
     @Override
-    Answer ask(Cluster cluster) throws Cluster.NoAnswerException, InterruptedException {
+    Answer ask(ClusterClient cluster) throws ClusterClient.NoAnswerException, InterruptedException {
         return check(cluster, cluster.view());
     }
 
     /** Asks all nodes what they have sent, then what they have received. */
-    static Answer check(Cluster cluster, View view) throws InterruptedException {
+    static Answer check(ClusterClient cluster, ClusterView view) throws InterruptedException {
         List<Address> nodes =
                 view.members().stream()
                         .filter(member -> member.status() != MemberStatus.LEFT)
@@ -79,8 +79,8 @@ final class ReachCommand extends ClusterCommand {
         return new Answer(isYes, Map.of("noUdp", udp.lost(), "noTcp", tcp.lost()), text);
     }
 
-    private static Map<Address, Snapshot> snapshots(Cluster cluster, Collection<Address> nodes)
-            throws InterruptedException {
+    private static Map<Address, Snapshot> snapshots(
+            ClusterClient cluster, Collection<Address> nodes) throws InterruptedException {
         return cluster.ask(
                 nodes,
                 (reader, node) -> {

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.cli;
 
-import io.gossipdiscovery.cli.internal.Cluster;
+import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.spi.node.ClusterKeys;
 
 import picocli.CommandLine.Command;
@@ -15,7 +15,7 @@ import java.util.List;
         })
 final class ReadOnlyKeyCommand extends ClusterCommand {
     @Override
-    Answer ask(Cluster cluster) {
+    Answer ask(ClusterClient cluster) {
         List<String> keys = ClusterKeys.readOnlyKeys(cluster.config());
         if (keys.isEmpty()) {
             throw gossip.wrongUsage(

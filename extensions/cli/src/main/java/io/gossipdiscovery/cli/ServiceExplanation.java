@@ -2,10 +2,10 @@ package io.gossipdiscovery.cli;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.cli.ClusterCommand.Answer;
-import io.gossipdiscovery.cli.internal.Cluster;
-import io.gossipdiscovery.cli.internal.Past;
+import io.gossipdiscovery.cli.internal.ClusterClient;
+import io.gossipdiscovery.cli.internal.ClusterView;
+import io.gossipdiscovery.cli.internal.RecentlyEnded;
 import io.gossipdiscovery.cli.internal.Table;
-import io.gossipdiscovery.cli.internal.View;
 import io.gossipdiscovery.diagnostics.EndedInstance;
 import io.gossipdiscovery.diagnostics.MemberDetails;
 import io.gossipdiscovery.model.Address;
@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
 /** Answers "why does nobody reach this service?" from what each node would call. */
 final class ServiceExplanation {
     private final String service;
-    private final View view;
-    private final Past past;
+    private final ClusterView view;
+    private final RecentlyEnded recentlyEnded;
 
     /** For each node that answered, the instances that it would call and that reply to it. */
     private final SortedMap<Address, List<CatalogEntry>> routes;
@@ -33,18 +33,20 @@ final class ServiceExplanation {
     /** The instances that would get calls, but to which a caller could not connect. */
     private final List<Instance> unreachable;
 
-    ServiceExplanation(Cluster cluster, View view, Past past, String service)
+    ServiceExplanation(
+            ClusterClient cluster, ClusterView view, RecentlyEnded recentlyEnded, String service)
             throws InterruptedException {
         this.service = service;
         this.view = view;
-        this.past = past;
+        this.recentlyEnded = recentlyEnded;
         routes =
                 cluster.ask(
                         view.live(),
                         (reader, node) ->
-                                View.replying(
-                                        View.route(
-                                                new View(node, reader.members(node)).catalog(),
+                                ClusterView.replying(
+                                        ClusterView.route(
+                                                new ClusterView(node, reader.members(node))
+                                                        .catalog(),
                                                 service)));
         List<CatalogEntry> called =
                 routes.values().stream().flatMap(List::stream).distinct().toList();
@@ -81,10 +83,10 @@ final class ServiceExplanation {
                         .map(Address::toString)
                         .toList();
         boolean isYes = !routes.isEmpty() && routes.values().stream().allMatch(this::hasReachable);
-        Table table = ServicesCommand.table(view.catalog(), past, List.of(service), true);
+        Table table = ServicesCommand.table(view.catalog(), recentlyEnded, List.of(service), true);
 
         List<String> text = new ArrayList<>(headline(without));
-        View.failOverText(view.catalog(), service).ifPresent(text::add);
+        ClusterView.failOverText(view.catalog(), service).ifPresent(text::add);
         text.addAll(table.text());
         text.addAll(advice(isYes));
         if (!silent.isEmpty()) {
@@ -105,8 +107,8 @@ final class ServiceExplanation {
 
     private List<String> headline(List<String> without) {
         if (!routes.isEmpty() && without.size() == routes.size()) {
-            boolean isDown = View.isDown(view.catalog(), service);
-            String text = isDown ? View.downText(view.catalog(), service) : service;
+            boolean isDown = ClusterView.isDown(view.catalog(), service);
+            String text = isDown ? ClusterView.downText(view.catalog(), service) : service;
             return List.of("Nobody can call " + text + ".");
         }
         String count =
@@ -123,7 +125,7 @@ final class ServiceExplanation {
         for (Instance instance : unreachable) {
             text.add(
                     "A caller could not connect to %s at %s in the last ten minutes."
-                            .formatted(instance.name(), View.address(instance)));
+                            .formatted(instance.name(), ClusterView.address(instance)));
         }
         if (!unreachable.isEmpty()) {
             text.add("Check the registered host and port, the firewalls and the certificate.");
@@ -131,7 +133,7 @@ final class ServiceExplanation {
             text.add(
                     "If one application does not reach it, open /actuator/gossip there. It shows"
                             + " that application's filters and failed calls.");
-        } else if (past.ofService(service).stream()
+        } else if (recentlyEnded.ofService(service).stream()
                 .map(EndedInstance::evidence)
                 .anyMatch(FailureEvidence.NO_REPLY::equals)) {
             text.add("A node that gave no reply may still run behind a firewall. See: reach");

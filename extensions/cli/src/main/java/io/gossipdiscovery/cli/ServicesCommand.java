@@ -2,10 +2,10 @@ package io.gossipdiscovery.cli;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.cli.internal.Cluster;
-import io.gossipdiscovery.cli.internal.Past;
+import io.gossipdiscovery.cli.internal.ClusterClient;
+import io.gossipdiscovery.cli.internal.ClusterView;
+import io.gossipdiscovery.cli.internal.RecentlyEnded;
 import io.gossipdiscovery.cli.internal.Table;
-import io.gossipdiscovery.cli.internal.View;
 import io.gossipdiscovery.diagnostics.EndedInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.MemberStatus;
@@ -37,35 +37,36 @@ final class ServicesCommand extends ClusterCommand {
     private String service = "";
 
     @Override
-    Answer ask(Cluster cluster) throws Cluster.NoAnswerException, InterruptedException {
-        View view = cluster.view();
-        Past past = Past.of(cluster, view);
+    Answer ask(ClusterClient cluster) throws ClusterClient.NoAnswerException, InterruptedException {
+        ClusterView view = cluster.view();
+        RecentlyEnded recentlyEnded = RecentlyEnded.of(cluster, view);
         Catalog catalog = view.catalog();
-        SortedSet<String> known = past.services(view);
+        SortedSet<String> known = recentlyEnded.services(view);
         if (service.isEmpty()) {
-            return listAll(catalog, past, known);
+            return listAll(catalog, recentlyEnded, known);
         }
         if (!known.contains(service) && catalog.all(service).isEmpty()) {
             return Answer.unknown("No service is called " + service + ".", service, known);
         }
         String name = known.contains(service) ? known.tailSet(service).first() : service;
-        Answer list = list(catalog, past, List.of(name), true);
+        Answer list = list(catalog, recentlyEnded, List.of(name), true);
         Route local = Router.create().withoutFailOver().route(catalog, service, 0);
-        boolean isCalled = !View.replying(local).isEmpty();
+        boolean isCalled = !ClusterView.replying(local).isEmpty();
         return new Answer(isCalled, list.data(), list.text());
     }
 
     /** Lists the services that run in this site or did so, and no instances of other sites. */
-    static Answer listAll(Catalog catalog, Past past, Collection<String> services) {
+    static Answer listAll(
+            Catalog catalog, RecentlyEnded recentlyEnded, Collection<String> services) {
         List<String> own = new ArrayList<>();
         for (String service : services) {
             if (catalog.all(service).stream().anyMatch(it -> it.site().isEmpty())
-                    || !past.ofService(service).isEmpty()
+                    || !recentlyEnded.ofService(service).isEmpty()
                     || catalog.all(service).isEmpty() && catalog.remote(service).isEmpty()) {
                 own.add(service);
             }
         }
-        Answer list = list(catalog, past, own, false);
+        Answer list = list(catalog, recentlyEnded, own, false);
         List<String> text = new ArrayList<>(list.text());
         if (!catalog.sites().isEmpty()) {
             text.add("Instances of other sites are not listed. See: sites");
@@ -75,12 +76,17 @@ final class ServicesCommand extends ClusterCommand {
 
     /** Lists the instances. The answer is yes if no service is down. */
     private static Answer list(
-            Catalog catalog, Past past, Collection<String> services, boolean withRemote) {
-        Table table = table(catalog, past, services, withRemote);
-        List<String> down = services.stream().filter(it -> View.isDown(catalog, it)).toList();
+            Catalog catalog,
+            RecentlyEnded recentlyEnded,
+            Collection<String> services,
+            boolean withRemote) {
+        Table table = table(catalog, recentlyEnded, services, withRemote);
+        List<String> down =
+                services.stream().filter(it -> ClusterView.isDown(catalog, it)).toList();
         List<String> text = new ArrayList<>(table.text());
-        down.forEach(service -> text.add(View.downText(catalog, service)));
-        services.forEach(service -> View.failOverText(catalog, service).ifPresent(text::add));
+        down.forEach(service -> text.add(ClusterView.downText(catalog, service)));
+        services.forEach(
+                service -> ClusterView.failOverText(catalog, service).ifPresent(text::add));
         return new Answer(down.isEmpty(), table.data(), text);
     }
 
@@ -91,26 +97,35 @@ final class ServicesCommand extends ClusterCommand {
      *     over
      */
     static Table table(
-            Catalog catalog, Past past, Collection<String> services, boolean withRemote) {
+            Catalog catalog,
+            RecentlyEnded recentlyEnded,
+            Collection<String> services,
+            boolean withRemote) {
         Table table =
                 new Table("service", "instance", "address", "status", "version", "node", "called");
         for (String service : services) {
-            Route route = View.route(catalog, service);
+            Route route = ClusterView.route(catalog, service);
             List<CatalogEntry> entries = new ArrayList<>(catalog.all(service));
             entries.addAll(withRemote ? catalog.remote(service) : List.of());
             for (CatalogEntry it : entries) {
-                add(table, service, it.instance(), where(it), View.status(it), called(route, it));
+                add(
+                        table,
+                        service,
+                        it.instance(),
+                        where(it),
+                        ClusterView.status(it),
+                        called(route, it));
             }
-            if (View.isDown(catalog, service)) {
+            if (ClusterView.isDown(catalog, service)) {
                 for (EndedInstance it :
-                        past.ofService(service).stream().limit(MAX_ENDED).toList()) {
+                        recentlyEnded.ofService(service).stream().limit(MAX_ENDED).toList()) {
                     add(
                             table,
                             service,
                             it.instance(),
                             it.node().address().toString(),
-                            Past.status(it),
-                            "no: it " + Past.how(it));
+                            RecentlyEnded.status(it),
+                            "no: it " + RecentlyEnded.how(it));
                 }
             }
         }
@@ -136,7 +151,7 @@ final class ServicesCommand extends ClusterCommand {
         table.add(
                 view.service(),
                 view.id(),
-                View.address(instance),
+                ClusterView.address(instance),
                 status,
                 instance.version(),
                 where,

@@ -1,8 +1,8 @@
 package io.gossipdiscovery.cli;
 
-import io.gossipdiscovery.cli.internal.Cluster;
+import io.gossipdiscovery.cli.internal.ClusterClient;
+import io.gossipdiscovery.cli.internal.ClusterView;
 import io.gossipdiscovery.cli.internal.Table;
-import io.gossipdiscovery.cli.internal.View;
 import io.gossipdiscovery.diagnostics.SettingsComparison;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.spi.node.NodeReports;
@@ -22,11 +22,11 @@ import java.util.TreeMap;
         })
 final class SettingsCommand extends ClusterCommand {
     @Override
-    Answer ask(Cluster cluster) throws Cluster.NoAnswerException, InterruptedException {
+    Answer ask(ClusterClient cluster) throws ClusterClient.NoAnswerException, InterruptedException {
         return compare(cluster, cluster.view());
     }
 
-    static Answer compare(Cluster cluster, View view) throws InterruptedException {
+    static Answer compare(ClusterClient cluster, ClusterView view) throws InterruptedException {
         SortedMap<String, List<String>> answers = new TreeMap<>();
         cluster.ask(view.live(), (reader, node) -> reader.details(node, node))
                 .forEach(

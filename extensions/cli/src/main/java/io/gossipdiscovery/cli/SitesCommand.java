@@ -3,9 +3,9 @@ package io.gossipdiscovery.cli;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.Site;
-import io.gossipdiscovery.cli.internal.Cluster;
+import io.gossipdiscovery.cli.internal.ClusterClient;
+import io.gossipdiscovery.cli.internal.ClusterView;
 import io.gossipdiscovery.cli.internal.Table;
-import io.gossipdiscovery.cli.internal.View;
 import io.gossipdiscovery.model.SiteLink;
 
 import picocli.CommandLine.Command;
@@ -31,8 +31,8 @@ final class SitesCommand extends ClusterCommand {
     private String name = "";
 
     @Override
-    Answer ask(Cluster cluster) throws Cluster.NoAnswerException {
-        View view = cluster.view();
+    Answer ask(ClusterClient cluster) throws ClusterClient.NoAnswerException {
+        ClusterView view = cluster.view();
         Catalog catalog = view.catalog();
         if (catalog.sites().isEmpty()) {
             return new Answer(false, List.of(), List.of(withoutLinks(view)));
@@ -51,7 +51,7 @@ final class SitesCommand extends ClusterCommand {
         return new Answer(answer.isYes(), answer.data(), text);
     }
 
-    private static String withoutLinks(View view) {
+    private static String withoutLinks(ClusterView view) {
         List<String> ended =
                 view.members().stream()
                         .filter(member -> !member.links().isEmpty())
@@ -77,7 +77,7 @@ final class SitesCommand extends ClusterCommand {
                             .sum();
             table.add(
                     site.name(),
-                    View.text(site.state()),
+                    ClusterView.text(site.state()),
                     since,
                     site.roundTrip().map(it -> it.toMillis() + " ms").orElse(""),
                     site.workingLinks() + " of " + site.links().size() + " work",
@@ -89,7 +89,7 @@ final class SitesCommand extends ClusterCommand {
             Map<String, Object> row = new LinkedHashMap<>();
             row.put("site", site.name());
             row.put("home", catalog.home().orElseThrow());
-            row.put("state", View.text(site.state()));
+            row.put("state", ClusterView.text(site.state()));
             row.put("since", since);
             site.roundTrip().ifPresent(it -> row.put("roundTripMillis", it.toMillis()));
             row.put("links", site.links().stream().map(SitesCommand::address).toList());
@@ -104,7 +104,8 @@ final class SitesCommand extends ClusterCommand {
         text.add("This site is " + catalog.home().orElseThrow() + ".");
         text.addAll(table.text());
         text.addAll(notes);
-        catalog.services().forEach(it -> View.failOverText(catalog, it).ifPresent(text::add));
+        catalog.services()
+                .forEach(it -> ClusterView.failOverText(catalog, it).ifPresent(text::add));
         return new Answer(sites.stream().allMatch(SitesCommand::works), data, text);
     }
 
@@ -113,7 +114,7 @@ final class SitesCommand extends ClusterCommand {
         Map<String, Double> shares = new LinkedHashMap<>();
         for (String imported : site.services()) {
             String service = catalog.all(imported).get(0).instance().service();
-            View.route(catalog, service)
+            ClusterView.route(catalog, service)
                     .failOver()
                     .map(it -> it.shares().get(site.name()))
                     .ifPresent(share -> shares.put(service, share));

@@ -1,9 +1,9 @@
 package io.gossipdiscovery.cli;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.cli.internal.Cluster;
-import io.gossipdiscovery.cli.internal.Past;
-import io.gossipdiscovery.cli.internal.View;
+import io.gossipdiscovery.cli.internal.ClusterClient;
+import io.gossipdiscovery.cli.internal.ClusterView;
+import io.gossipdiscovery.cli.internal.RecentlyEnded;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.routing.Router;
@@ -66,7 +66,7 @@ final class WaitCommand extends ClusterCommand {
     private int timeout;
 
     @Override
-    Answer ask(Cluster cluster) throws Cluster.NoAnswerException, InterruptedException {
+    Answer ask(ClusterClient cluster) throws ClusterClient.NoAnswerException, InterruptedException {
         long deadline = System.nanoTime() + Duration.ofSeconds(timeout).toNanos();
         while (true) {
             boolean isLast = System.nanoTime() >= deadline;
@@ -75,7 +75,7 @@ final class WaitCommand extends ClusterCommand {
                 if (answer.isYes() || isLast) {
                     return answer;
                 }
-            } catch (Cluster.NoAnswerException e) {
+            } catch (ClusterClient.NoAnswerException e) {
                 if (isLast) {
                     throw e; // until then, the first node may be starting
                 }
@@ -84,17 +84,17 @@ final class WaitCommand extends ClusterCommand {
         }
     }
 
-    private Answer count(Cluster cluster, boolean isLast)
-            throws Cluster.NoAnswerException, InterruptedException {
-        View first = cluster.view();
+    private Answer count(ClusterClient cluster, boolean isLast)
+            throws ClusterClient.NoAnswerException, InterruptedException {
+        ClusterView first = cluster.view();
         List<Address> callers = seenBy == SeenBy.ALL ? first.live() : List.of(first.node());
-        Map<Address, View> views =
-                cluster.ask(callers, (reader, node) -> new View(node, reader.members(node)));
+        Map<Address, ClusterView> views =
+                cluster.ask(callers, (reader, node) -> new ClusterView(node, reader.members(node)));
         Map<String, Object> data = new TreeMap<>();
         List<String> text = new ArrayList<>();
         Map<Long, List<String>> byCount = new TreeMap<>();
         for (Address caller : callers) {
-            View view = views.get(caller);
+            ClusterView view = views.get(caller);
             long count = view == null ? 0 : count(view);
             data.put(caller.toString(), count);
             if (view == null) {
@@ -106,7 +106,7 @@ final class WaitCommand extends ClusterCommand {
             }
         }
         if (isLast && !byCount.isEmpty() && views.values().stream().noneMatch(this::knowsService)) {
-            SortedSet<String> known = Past.of(cluster, first).services(first);
+            SortedSet<String> known = RecentlyEnded.of(cluster, first).services(first);
             text.add(
                     known.contains(service)
                             ? "No node knows an instance of "
@@ -142,16 +142,16 @@ final class WaitCommand extends ClusterCommand {
         return new Answer(isYes, data, text);
     }
 
-    private boolean knowsService(View view) {
+    private boolean knowsService(ClusterView view) {
         return !route(view).entries().isEmpty() || !route(view).leftOut().isEmpty();
     }
 
-    private Route route(View view) {
+    private Route route(ClusterView view) {
         return Router.create().withoutFailOver().route(view.catalog(), service, 0);
     }
 
     /** Returns how many healthy instances a node knows. A fallback does not count. */
-    private long count(View view) {
+    private long count(ClusterView view) {
         Route route = route(view);
         return route.isFallback()
                 ? 0

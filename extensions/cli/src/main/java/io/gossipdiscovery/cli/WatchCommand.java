@@ -1,8 +1,8 @@
 package io.gossipdiscovery.cli;
 
 import io.gossipdiscovery.cli.ClusterCommand.Answer;
-import io.gossipdiscovery.cli.internal.Cluster;
-import io.gossipdiscovery.cli.internal.View;
+import io.gossipdiscovery.cli.internal.ClusterClient;
+import io.gossipdiscovery.cli.internal.ClusterView;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ParentCommand;
@@ -30,13 +30,13 @@ final class WatchCommand implements Callable<Integer> {
     private Gossip gossip;
 
     @Override
-    public Integer call() throws Cluster.NoAnswerException, InterruptedException {
-        Cluster cluster = gossip.cluster();
-        View last = cluster.view();
+    public Integer call() throws ClusterClient.NoAnswerException, InterruptedException {
+        ClusterClient cluster = gossip.cluster();
+        ClusterView last = cluster.view();
         print("cluster", last.live().size() + " nodes");
         while (true) {
             Thread.sleep(INTERVAL_MILLIS);
-            View next = cluster.view();
+            ClusterView next = cluster.view();
             for (DiffCommand.Difference change :
                     DiffCommand.differences(last.facts(), next.facts())) {
                 String now = change.second();

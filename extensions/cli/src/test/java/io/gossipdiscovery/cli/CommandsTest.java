@@ -7,7 +7,7 @@ import com.google.gson.JsonParser;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.cli.TestCluster.Result;
-import io.gossipdiscovery.cli.internal.Ports;
+import io.gossipdiscovery.cli.internal.DefaultPort;
 import io.gossipdiscovery.internal.encryption.EncryptionKey;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
@@ -281,7 +281,7 @@ class CommandsTest {
         "file:seeds, file:seeds"
     })
     void aSeedWithoutAPortGetsTheDefault(String given, String seed) {
-        assertThat(Ports.seed(given)).isEqualTo(seed);
+        assertThat(DefaultPort.seed(given)).isEqualTo(seed);
     }
 
     @Test

@@ -8,7 +8,7 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.cli.ClusterCommand.Answer;
 import io.gossipdiscovery.cli.TestCluster.Result;
-import io.gossipdiscovery.cli.internal.Past;
+import io.gossipdiscovery.cli.internal.RecentlyEnded;
 import io.gossipdiscovery.internal.catalog.MemberCatalog;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
@@ -114,7 +114,8 @@ class OutageTest {
                                 member(2, "cart", MemberStatus.ALIVE),
                                 member(3, "stock", MemberStatus.SUSPECT)));
 
-        Answer answer = ServicesCommand.listAll(catalog, new Past(List.of()), catalog.services());
+        Answer answer =
+                ServicesCommand.listAll(catalog, new RecentlyEnded(List.of()), catalog.services());
 
         assertThat(answer.isYes()).isFalse();
         assertThat(answer.text())

@@ -6,7 +6,7 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.cli.DiffCommand.Difference;
 import io.gossipdiscovery.cli.TestCluster.Result;
-import io.gossipdiscovery.cli.internal.View;
+import io.gossipdiscovery.cli.internal.ClusterView;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
@@ -117,7 +117,7 @@ class SitesCommandTest {
     }
 
     private SortedMap<String, String> facts() {
-        return new View(orders.self().address(), orders.members()).facts();
+        return new ClusterView(orders.self().address(), orders.members()).facts();
     }
 
     private void hold(String service, String id, int host, Instance.Remote remote) {

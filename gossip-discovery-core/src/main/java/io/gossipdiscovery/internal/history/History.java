@@ -62,7 +62,7 @@ public final class History implements SwimListener {
 
     private final InstantSource clock;
     private final Consumer<HistoryEntry> log;
-    private final Minutes minutes;
+    private final MinuteStatistics minutes;
     private final RejectedSenders rejections = new RejectedSenders();
     private final Map<Address, MemberHistory> members = new HashMap<>();
     private final Deque<HistoryEntry> events = new ArrayDeque<>();
@@ -92,7 +92,7 @@ public final class History implements SwimListener {
         this.self = self;
         this.clock = clock;
         this.log = log;
-        minutes = new Minutes(System::nanoTime, bytes);
+        minutes = new MinuteStatistics(System::nanoTime, bytes);
         add(new HistoryEntry(now(), Kind.STARTED, null));
     }
 

@@ -86,7 +86,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
     private final List<SwimListener> listeners = new ArrayList<>();
     private final Supervisor supervisor;
     private final LocalServices services;
-    private final Waits waits;
+    private final VisibilityFutures waits;
     private final MessageHandlers messageHandlers;
     private final NodeMessaging messaging;
     private final Map<String, String> addedSettings = new ConcurrentSkipListMap<>();
@@ -127,7 +127,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         services =
                 new LocalServices(
                         config.labels(), supervisor, this::isActive, view, threads.background());
-        waits = new Waits(supervisor, threads.futures());
+        waits = new VisibilityFutures(supervisor, threads.futures());
         messaging = new NodeMessaging(supervisor, view, threads, messageHandlers, this::isActive);
         this.listeners.addAll(
                 List.of(counters(), view, history, warnings, messageHandlers, waits, this));

@@ -12,10 +12,10 @@ import io.gossipdiscovery.bridge.internal.eureka.EurekaApi;
 import io.gossipdiscovery.bridge.internal.eureka.RegistrationReader;
 import io.gossipdiscovery.bridge.internal.http.Refusal;
 import io.gossipdiscovery.bridge.internal.http.Request;
-import io.gossipdiscovery.bridge.internal.readiness.Startup;
-import io.gossipdiscovery.bridge.internal.registry.Registration;
+import io.gossipdiscovery.bridge.internal.readiness.ReadinessTracker;
+import io.gossipdiscovery.bridge.internal.registry.EurekaRegistration;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
-import io.gossipdiscovery.bridge.internal.runtime.Counters;
+import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
 import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.model.Instance;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -60,7 +60,7 @@ class EurekaFuzzTest {
                     NODE,
                     BridgeConfig.create().withNoProbe(List.of("*")),
                     CHANNEL.eventLoop(),
-                    new Counters());
+                    new BridgeCounters());
 
     static Stream<byte[]> samples() {
         return Stream.of(
@@ -85,7 +85,7 @@ class EurekaFuzzTest {
             Thread.yield();
         }
         NODE.held().all().forEach(it -> NODE.held().release(it.key()));
-        EurekaApi api = new EurekaApi(CONTEXT, new Startup(CONTEXT));
+        EurekaApi api = new EurekaApi(CONTEXT, new ReadinessTracker(CONTEXT));
         assertThat(send(api, REGISTRATION)).isEqualTo(204);
         List<Instance> before = NODE.held().all();
 
@@ -96,7 +96,7 @@ class EurekaFuzzTest {
             assertThat(NODE.held().all()).isEqualTo(before);
         }
         for (Instance held : NODE.held().all()) {
-            Registration registration = Registration.unpack(held);
+            EurekaRegistration registration = EurekaRegistration.unpack(held);
             assertThat(registration.pack()).isEqualTo(held);
             byte[] json = new Documents(true, false).instance(registration).body();
             assertThat(RegistrationReader.read(json).pack()).isEqualTo(held);

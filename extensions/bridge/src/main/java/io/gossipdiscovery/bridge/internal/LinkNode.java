@@ -2,16 +2,16 @@ package io.gossipdiscovery.bridge.internal;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.exports.Exporter;
+import io.gossipdiscovery.bridge.internal.http.AccessCheck;
 import io.gossipdiscovery.bridge.internal.http.Connections;
-import io.gossipdiscovery.bridge.internal.http.Gate;
 import io.gossipdiscovery.bridge.internal.http.HttpConnection;
 import io.gossipdiscovery.bridge.internal.imports.Link;
 import io.gossipdiscovery.bridge.internal.link.LinkContext;
 import io.gossipdiscovery.bridge.internal.link.LinkCounters;
 import io.gossipdiscovery.bridge.internal.link.LinkKeys;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings;
-import io.gossipdiscovery.bridge.internal.runtime.Counters;
-import io.gossipdiscovery.bridge.internal.runtime.Ports;
+import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
+import io.gossipdiscovery.bridge.internal.runtime.ServerPorts;
 import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.spi.BackgroundLog;
 import io.netty.channel.ChannelFuture;
@@ -58,7 +58,7 @@ public final class LinkNode implements AutoCloseable {
     /** Maximum number of connections to the port. Those of strangers are closed first. */
     private static final int MAX_CONNECTIONS = 1024;
 
-    private final EventLoopGroup thread = Ports.newLoop("gossip-links");
+    private final EventLoopGroup thread = ServerPorts.newLoop("gossip-links");
     private final ScheduledExecutorService keyReader =
             Executors.newSingleThreadScheduledExecutor(
                     new DefaultThreadFactory("gossip-links-keys", true));
@@ -116,27 +116,27 @@ public final class LinkNode implements AutoCloseable {
 
     private void listen(InetSocketAddress wanted, Exporter exporter) {
         Connections connections = new Connections(limits());
-        Counters counters = context.counters().http();
+        BridgeCounters counters = context.counters().http();
         ChannelFuture bind =
-                Ports.bind(
+                ServerPorts.bind(
                         wanted,
                         context.loop(),
                         it ->
                                 new HttpConnection(
                                                 it,
                                                 exporter,
-                                                Gate.KEY_IN_BODY,
+                                                AccessCheck.KEY_IN_BODY,
                                                 connections,
                                                 counters)
                                         .start());
-        InetSocketAddress bound = Ports.await("The link node", "listen", wanted, bind);
+        InetSocketAddress bound = ServerPorts.await("The link node", "listen", wanted, bind);
         address = bound;
         watch = exporter.watch();
         eachTick(() -> exporter.tick(System.nanoTime()));
         log.info(
                 "The site {} listens for other sites at {}",
                 context.config().name(),
-                Ports.text(bound));
+                ServerPorts.text(bound));
     }
 
     private static Connections.Limits limits() {

@@ -8,16 +8,16 @@ import io.gossipdiscovery.bridge.internal.consul.ConsulApi;
 import io.gossipdiscovery.bridge.internal.dns.DnsAnswers;
 import io.gossipdiscovery.bridge.internal.dns.DnsServer;
 import io.gossipdiscovery.bridge.internal.eureka.EurekaApi;
+import io.gossipdiscovery.bridge.internal.http.AccessCheck;
 import io.gossipdiscovery.bridge.internal.http.Connections;
-import io.gossipdiscovery.bridge.internal.http.Gate;
 import io.gossipdiscovery.bridge.internal.http.Handler;
 import io.gossipdiscovery.bridge.internal.http.HttpConnection;
 import io.gossipdiscovery.bridge.internal.http.Refusal;
 import io.gossipdiscovery.bridge.internal.prometheus.PrometheusTargets;
-import io.gossipdiscovery.bridge.internal.readiness.Startup;
+import io.gossipdiscovery.bridge.internal.readiness.ReadinessTracker;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
-import io.gossipdiscovery.bridge.internal.runtime.Counters;
-import io.gossipdiscovery.bridge.internal.runtime.Ports;
+import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
+import io.gossipdiscovery.bridge.internal.runtime.ServerPorts;
 import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.spi.BackgroundLog;
 import io.netty.channel.EventLoopGroup;
@@ -42,8 +42,8 @@ public final class RunningBridge implements Bridge {
 
     private final EventLoopGroup thread;
     private final BridgeContext context;
-    private final Security security;
-    private final Startup startup;
+    private final BridgeSecurity security;
+    private final ReadinessTracker startup;
     private final Connections connections = new Connections(Connections.Limits.standard());
     private final Map<Api, InetSocketAddress> addresses = new EnumMap<>(Api.class);
 
@@ -51,10 +51,10 @@ public final class RunningBridge implements Bridge {
     private final List<Subscription> subscriptions = new CopyOnWriteArrayList<>();
 
     private RunningBridge(GossipDiscovery node, BridgeConfig config) {
-        security = new Security(config);
-        thread = Ports.newLoop("gossip-bridge");
-        context = new BridgeContext(node, config, thread.next(), new Counters());
-        startup = new Startup(context);
+        security = new BridgeSecurity(config);
+        thread = ServerPorts.newLoop("gossip-bridge");
+        context = new BridgeContext(node, config, thread.next(), new BridgeCounters());
+        startup = new ReadinessTracker(context);
     }
 
     public static Bridge start(GossipDiscovery node, BridgeConfig config) {
@@ -73,7 +73,8 @@ public final class RunningBridge implements Bridge {
                 .ports()
                 .forEach((api, address) -> addresses.put(api, listen(api, address)));
         addresses.forEach(
-                (api, address) -> log.info("The bridge serves {} at {}", api, Ports.text(address)));
+                (api, address) ->
+                        log.info("The bridge serves {} at {}", api, ServerPorts.text(address)));
         security.start();
         BackgroundLog.flush();
     }
@@ -111,8 +112,8 @@ public final class RunningBridge implements Bridge {
 
     private InetSocketAddress serveHttp(Api api, InetSocketAddress address, Handler routes) {
         Handler handler = new PrometheusTargets(context.node(), this::isReady, routes);
-        Gate gate = security.gate(api);
-        return Ports.listen(
+        AccessCheck gate = security.gate(api);
+        return ServerPorts.listen(
                 api,
                 address,
                 context.loop(),

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.bridge;
 
 import io.gossipdiscovery.bridge.Bridge;
-import io.gossipdiscovery.bridge.internal.runtime.Counters;
+import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -23,7 +23,7 @@ final class BridgeMeters implements MeterBinder {
                         it -> it.running().filter(Bridge::isReady).isPresent() ? 1 : 0)
                 .description("1 if the bridge knows the services and answers its clients")
                 .register(registry);
-        for (String name : new Counters().snapshot().keySet()) {
+        for (String name : new BridgeCounters().snapshot().keySet()) {
             FunctionCounter.builder(
                             "gossip.bridge." + name.replace('_', '.'),
                             bridge,

@@ -22,8 +22,8 @@ import com.sun.net.httpserver.HttpsServer;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.LinkNode;
 import io.gossipdiscovery.bridge.internal.link.Answer;
-import io.gossipdiscovery.bridge.internal.link.Failure;
 import io.gossipdiscovery.bridge.internal.link.LinkCipher;
+import io.gossipdiscovery.bridge.internal.link.PollFailure;
 import io.gossipdiscovery.bridge.sites.Proxy.Reply;
 import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.model.SiteLink.State;
@@ -127,7 +127,7 @@ class LinkSecurityTest {
                             it.hash(),
                             it.groups());
             return new Reply(200, cipher.encrypt(changed.write()));
-        } catch (Failure.Found e) {
+        } catch (PollFailure.Found e) {
             throw new IOException(e);
         }
     }

@@ -18,11 +18,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.LinkNode;
-import io.gossipdiscovery.bridge.internal.link.Groups;
+import io.gossipdiscovery.bridge.internal.link.InstanceGroups;
 import io.gossipdiscovery.bridge.internal.link.LinkCipher;
 import io.gossipdiscovery.bridge.internal.link.LinkKeys;
 import io.gossipdiscovery.bridge.internal.link.Poll;
-import io.gossipdiscovery.bridge.internal.readiness.Startup;
+import io.gossipdiscovery.bridge.internal.readiness.ReadinessTracker;
 import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
@@ -276,12 +276,13 @@ class LinksTest {
                                 SiteText.of("eu").withLink(sites.link("us")).parse().links().get(0))
                         .ciphers()
                         .ownPolls();
-        Groups imported = Groups.of(List.of(new Groups.Entry(instance("orders", 1))));
+        InstanceGroups imported =
+                InstanceGroups.of(List.of(new InstanceGroups.Entry(instance("orders", 1))));
         long startNanos = System.nanoTime();
         URI url = url(sites.exportOrders(seed));
         List<Integer> statuses = new ArrayList<>();
 
-        for (Groups has : List.of(imported, Groups.EMPTY)) {
+        for (InstanceGroups has : List.of(imported, InstanceGroups.EMPTY)) {
             Poll poll =
                     new Poll(
                             "eu",
@@ -295,7 +296,9 @@ class LinksTest {
             statuses.add(Proxy.post(url, cipher.encrypt(poll.write())).status());
         }
 
-        assumeTrue(System.nanoTime() - startNanos < Startup.REUNION_NANOS, "the seed is still new");
+        assumeTrue(
+                System.nanoTime() - startNanos < ReadinessTracker.REUNION_NANOS,
+                "the seed is still new");
         assertThat(statuses).containsExactly(503, 200);
     }
 

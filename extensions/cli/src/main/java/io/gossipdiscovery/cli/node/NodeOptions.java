@@ -1,8 +1,8 @@
 package io.gossipdiscovery.cli.node;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.cli.internal.Cluster;
-import io.gossipdiscovery.cli.internal.Ports;
+import io.gossipdiscovery.cli.internal.ClusterClient;
+import io.gossipdiscovery.cli.internal.DefaultPort;
 import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.config.SecurityMode;
 import io.gossipdiscovery.config.StartFailedException;
@@ -124,8 +124,8 @@ final class NodeOptions {
                         it ->
                                 it.withAddress(bound.host())
                                         .withPorts(
-                                                bindPort == null ? Ports.FIRST : bindPort,
-                                                bindPort == null ? Ports.LAST : bindPort)
+                                                bindPort == null ? DefaultPort.FIRST : bindPort,
+                                                bindPort == null ? DefaultPort.LAST : bindPort)
                                         .withAdvertisedAddress(
                                                 advertised.equals(bound) ? "" : advertised.host())
                                         .withAdvertisedPort(advertisePort));
@@ -137,14 +137,15 @@ final class NodeOptions {
         }
         return Stream.of(bound, Address.of(bound.isV4() ? "127.0.0.1" : "::1", 1))
                 .distinct()
-                .flatMap(host -> Ports.at(host).stream())
+                .flatMap(host -> DefaultPort.at(host).stream())
                 .toList();
     }
 
     /** Gives {@code dns:NAME} the port of this node, as the starter does. */
     private String seed(String given) {
         int port = advertisePort != 0 ? advertisePort : bindPort == null ? 0 : bindPort;
-        return Ports.seed(port != 0 && given.matches("dns:[^:]+") ? given + ":" + port : given);
+        return DefaultPort.seed(
+                port != 0 && given.matches("dns:[^:]+") ? given + ":" + port : given);
     }
 
     private static void checkSeedsAreHere(List<String> texts) {
@@ -206,7 +207,7 @@ final class NodeOptions {
     private static String withOptionNames(String message) {
         return message.replace("Set security.key to", "Set --key-file or security.key to")
                 .replace("security.key-file", "--key-file")
-                .replace("security.key", Cluster.KEY_VARIABLE)
+                .replace("security.key", ClusterClient.KEY_VARIABLE)
                 .replace("set security.mode to none", "add --no-encryption")
                 .replace("security.mode is none", "--no-encryption is set")
                 .replace("no application can join", "no node can join")

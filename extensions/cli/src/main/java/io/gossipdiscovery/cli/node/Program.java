@@ -33,7 +33,7 @@ final class Program {
     /** If the program ends by itself, the wait for these processes ends after this time. */
     private static final long AFTER_CRASH_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    private final Registration registration;
+    private final ProgramRegistration registration;
     private final Duration lastCalls;
     private final @Nullable Duration killAfter;
 
@@ -61,7 +61,7 @@ final class Program {
      * @param lastCalls time between the drain and the signal
      * @param killAfter time between the signal and SIGKILL. Null for no limit
      */
-    Program(Registration registration, Duration lastCalls, @Nullable Duration killAfter) {
+    Program(ProgramRegistration registration, Duration lastCalls, @Nullable Duration killAfter) {
         this.registration = registration;
         this.lastCalls = lastCalls;
         this.killAfter = killAfter;

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.cli.node;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.cli.internal.Cluster;
+import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.Log;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
@@ -167,7 +167,7 @@ public final class RunCommand implements Callable<Integer> {
         }
         Program program =
                 new Program(
-                        new Registration(node, instance, server, path),
+                        new ProgramRegistration(node, instance, server, path),
                         seconds("--drain", drain),
                         killAfter == null ? null : seconds("--kill-after", killAfter));
         Signals.handle(
@@ -183,7 +183,7 @@ public final class RunCommand implements Callable<Integer> {
                         .map(String::strip)
                         .filter(it -> it.endsWith("="))
                         .toList();
-        child.environment().keySet().removeIf(name -> name.startsWith(Cluster.KEY_VARIABLE));
+        child.environment().keySet().removeIf(name -> name.startsWith(ClusterClient.KEY_VARIABLE));
         child.environment().values().removeIf(value -> keys.stream().anyMatch(value::contains));
         SmallHeap.keep();
         return program.run(child);

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 
 import io.gossipdiscovery.bridge.internal.link.Answer;
-import io.gossipdiscovery.bridge.internal.link.Group;
-import io.gossipdiscovery.bridge.internal.link.Groups;
+import io.gossipdiscovery.bridge.internal.link.InstanceGroup;
+import io.gossipdiscovery.bridge.internal.link.InstanceGroups;
 import io.gossipdiscovery.bridge.internal.link.Poll;
 import io.gossipdiscovery.model.Instance;
 
@@ -23,11 +23,12 @@ class LinkFuzzTest {
     private static final Instance ORDERS =
             Instance.of("orders", "orders-1", "10.0.0.1", 80)
                     .withMetadata(Map.of("scheme", "grpc", "weight", "3"));
-    private static final Groups EXPORTED = Groups.of(List.of(new Groups.Entry(ORDERS)));
+    private static final InstanceGroups EXPORTED =
+            InstanceGroups.of(List.of(new InstanceGroups.Entry(ORDERS)));
 
     static Stream<byte[]> samples() {
         List<String> names = List.of("orders", "stock");
-        Groups none = Groups.EMPTY;
+        InstanceGroups none = InstanceGroups.EMPTY;
         Poll poll = new Poll("eu", "us", 1, 2, true, names, none.hash(), none.shortHashes());
         Answer answer =
                 new Answer(
@@ -55,9 +56,9 @@ class LinkFuzzTest {
                 .ifPresent(groups -> groups.all().forEach(LinkFuzzTest::survivesAnotherLink));
     }
 
-    private static void survivesAnotherLink(Group group) {
+    private static void survivesAnotherLink(InstanceGroup group) {
         for (Instance instance : group.content().instances()) {
-            assertThat(Groups.of(List.of(new Groups.Entry(instance))).all())
+            assertThat(InstanceGroups.of(List.of(new InstanceGroups.Entry(instance))).all())
                     .flatMap(it -> it.content().instances())
                     .containsExactly(instance);
         }

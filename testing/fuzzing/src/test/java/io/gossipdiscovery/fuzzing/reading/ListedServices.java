@@ -3,7 +3,7 @@ package io.gossipdiscovery.fuzzing.reading;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.BridgeConfig;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
-import io.gossipdiscovery.bridge.internal.runtime.Counters;
+import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
 import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.model.Instance;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -22,7 +22,8 @@ final class ListedServices implements AutoCloseable {
             GossipDiscovery.start(
                     GossipConfig.local().cluster("fuzz-" + UUID.randomUUID()).bind("127.0.0.1", 0));
     final BridgeContext context =
-            new BridgeContext(node, BridgeConfig.create(), channel.eventLoop(), new Counters());
+            new BridgeContext(
+                    node, BridgeConfig.create(), channel.eventLoop(), new BridgeCounters());
 
     ListedServices() {
         List<Instance> all = new ArrayList<>();

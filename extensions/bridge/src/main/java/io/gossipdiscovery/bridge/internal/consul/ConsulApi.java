@@ -85,7 +85,7 @@ public final class ConsulApi implements Handler {
             String snapshot,
             Set<String> parameters,
             boolean canWait,
-            Function<Stream<Entry>, String> body) {}
+            Function<Stream<ConsulEntry>, String> body) {}
 
     public ConsulApi(BridgeContext context, BooleanSupplier isReady) {
         this.context = context;
@@ -165,7 +165,7 @@ public final class ConsulApi implements Handler {
     private Response answer(List<String> path, Read read, Query query) {
         requireReady();
         Snapshot snapshot = snapshots.get(query.snapshot(read.snapshot));
-        Function<List<Entry>, String> body =
+        Function<List<ConsulEntry>, String> body =
                 all ->
                         read.body.apply(
                                 all.stream()
@@ -247,7 +247,7 @@ public final class ConsulApi implements Handler {
         return request.path().get(1) + "/" + request.path().get(2);
     }
 
-    private static Read ofAll(Function<Stream<Entry>, String> body) {
+    private static Read ofAll(Function<Stream<ConsulEntry>, String> body) {
         return new Read(Snapshots.ALL, Set.of(), true, body);
     }
 
@@ -255,7 +255,7 @@ public final class ConsulApi implements Handler {
         return new Read(Snapshots.ALL, Set.of(), false, any -> body.toString());
     }
 
-    private String nodes(Stream<Entry> all) {
+    private String nodes(Stream<ConsulEntry> all) {
         Set<String> names = new HashSet<>();
         return array(all.filter(it -> names.add(it.node())).map(json()::node));
     }

@@ -19,7 +19,7 @@ import java.util.UUID;
 /** Writes instances with the names and types of Consul's fields. */
 record ConsulJson(String datacenter) {
     /** Returns an element of {@code health/service}. */
-    JsonObject health(Entry entry) {
+    JsonObject health(ConsulEntry entry) {
         JsonArray checks = new JsonArray();
         checks.add(check(entry));
         JsonObject json = new JsonObject();
@@ -30,7 +30,7 @@ record ConsulJson(String datacenter) {
     }
 
     /** Returns an element of {@code catalog/service}. */
-    JsonObject catalog(Entry entry) {
+    JsonObject catalog(ConsulEntry entry) {
         JsonObject json = node(entry);
         json.add("NodeMeta", json.remove("Meta"));
         JsonObject service = service(entry);
@@ -39,7 +39,7 @@ record ConsulJson(String datacenter) {
         return json;
     }
 
-    JsonObject node(Entry entry) {
+    JsonObject node(ConsulEntry entry) {
         JsonObject json = new JsonObject();
         json.addProperty("ID", uuid(entry.node()));
         json.addProperty("Node", entry.node());
@@ -50,7 +50,7 @@ record ConsulJson(String datacenter) {
         return json;
     }
 
-    private static JsonObject service(Entry entry) {
+    private static JsonObject service(ConsulEntry entry) {
         JsonObject weights = new JsonObject();
         weights.addProperty("Passing", 1);
         weights.addProperty("Warning", 1);
@@ -82,7 +82,7 @@ record ConsulJson(String datacenter) {
      * Returns the check of an instance. It has all that Traefik uses, because Traefik reads the
      * services again only if the checks differ.
      */
-    JsonObject check(Entry entry) {
+    JsonObject check(ConsulEntry entry) {
         Route.Reason reason = entry.leftOut();
         JsonObject json = new JsonObject();
         json.addProperty("Node", entry.node());
@@ -98,9 +98,9 @@ record ConsulJson(String datacenter) {
     }
 
     /** Returns {@code catalog/services}: the tags of each service. */
-    JsonObject names(List<Entry> entries) {
+    JsonObject names(List<ConsulEntry> entries) {
         Map<String, Set<String>> tags = new TreeMap<>();
-        for (Entry entry : entries) {
+        for (ConsulEntry entry : entries) {
             tags.computeIfAbsent(entry.service(), any -> new TreeSet<>()).addAll(entry.tags());
         }
         JsonObject json = new JsonObject();
@@ -109,9 +109,9 @@ record ConsulJson(String datacenter) {
     }
 
     /** Returns {@code agent/services}: all instances by id, which is extended if it repeats. */
-    JsonObject byId(List<Entry> entries) {
+    JsonObject byId(List<ConsulEntry> entries) {
         JsonObject json = new JsonObject();
-        for (Entry entry : entries) {
+        for (ConsulEntry entry : entries) {
             String id = entry.instance().id();
             String key = json.has(id) ? entry.node() + "/" + entry.service() + "/" + id : id;
             json.add(key, service(entry));

@@ -143,7 +143,7 @@ record Query(long index, Duration maxWait, Set<String> tags, boolean onlyPassing
         };
     }
 
-    boolean matches(Entry entry) {
+    boolean matches(ConsulEntry entry) {
         return (!onlyPassing || entry.isPassing())
                 && tags.stream().allMatch(tag -> Tags.has(entry.tags(), tag));
     }

@@ -13,16 +13,16 @@ final class Snapshot {
     private static final int MAX_ANSWERS = 16;
 
     final long index;
-    final List<Entry> entries;
+    final List<ConsulEntry> entries;
     private final Map<Object, Response> answers = new HashMap<>();
 
-    Snapshot(long index, List<Entry> entries) {
+    Snapshot(long index, List<ConsulEntry> entries) {
         this.index = index;
         this.entries = entries;
     }
 
     /** Returns the same answer for equal keys. */
-    Response answer(Object key, Function<List<Entry>, String> json) {
+    Response answer(Object key, Function<List<ConsulEntry>, String> json) {
         if (answers.size() >= MAX_ANSWERS && !answers.containsKey(key)) {
             answers.clear();
         }

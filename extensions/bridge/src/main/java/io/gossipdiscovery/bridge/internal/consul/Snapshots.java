@@ -1,6 +1,6 @@
 package io.gossipdiscovery.bridge.internal.consul;
 
-import io.gossipdiscovery.bridge.internal.runtime.Borrowed;
+import io.gossipdiscovery.bridge.internal.runtime.ServiceAliases;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.ServiceName;
@@ -47,7 +47,7 @@ final class Snapshots {
 
     private final Router router = Router.create();
     private final Router here = router.withoutFailOver();
-    private final Borrowed tags = new Borrowed(Tags::of);
+    private final ServiceAliases tags = new ServiceAliases(Tags::of);
     private final Map<String, Snapshot> lists = new HashMap<>();
 
     /** The indexes of ended services, and of the snapshots of all services. */
@@ -148,7 +148,7 @@ final class Snapshots {
         if (old != null && isInSameLists && old.route == source.route) {
             return old;
         }
-        List<Entry> entries = Entry.list(source.name, source.route, tags);
+        List<ConsulEntry> entries = ConsulEntry.list(source.name, source.route, tags);
         if (old != null && isInSameLists && old.snapshot.entries.equals(entries)) {
             return new Service(source.route, old.snapshot, source.lists);
         }
@@ -163,7 +163,7 @@ final class Snapshots {
             return known;
         }
         boolean isList = name.equals(ALL) || name.startsWith(ServiceName.inSite(ALL, ""));
-        List<Entry> entries =
+        List<ConsulEntry> entries =
                 !isList
                         ? List.of()
                         : services.values().stream()

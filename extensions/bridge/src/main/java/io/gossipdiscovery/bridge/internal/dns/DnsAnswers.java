@@ -2,8 +2,8 @@ package io.gossipdiscovery.bridge.internal.dns;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
-import io.gossipdiscovery.bridge.internal.runtime.Counters.Count;
-import io.gossipdiscovery.bridge.internal.runtime.Imports;
+import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters.Count;
+import io.gossipdiscovery.bridge.internal.runtime.RemoteInstances;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Subscription;
 
@@ -73,7 +73,7 @@ public final class DnsAnswers {
 
     private final BridgeContext context;
     private final BooleanSupplier isReady;
-    private final Zone zone;
+    private final DnsZone zone;
     private final HostAddresses hosts = new HostAddresses(InetAddress::getByName);
     private final Name domain;
     private final SOARecord soa;
@@ -81,7 +81,7 @@ public final class DnsAnswers {
     public DnsAnswers(BridgeContext context, BooleanSupplier isReady) {
         this.context = context;
         this.isReady = isReady;
-        zone = new Zone(context.node(), context.config());
+        zone = new DnsZone(context.node(), context.config());
         domain = Name.fromConstantString(context.config().domain() + ".");
         soa =
                 new SOARecord(
@@ -106,7 +106,7 @@ public final class DnsAnswers {
                         catalog -> {
                             zone.update(catalog);
                             Set<String> all = new HashSet<>();
-                            for (String service : Imports.withUnlisted(catalog)) {
+                            for (String service : RemoteInstances.withUnlisted(catalog)) {
                                 node.route(service).instances().forEach(it -> all.add(it.host()));
                             }
                             hosts.keep(all, System.nanoTime());
@@ -206,14 +206,14 @@ public final class DnsAnswers {
         if (!isReady.getAsBoolean()) {
             return Rcode.SERVFAIL;
         }
-        Zone.Found found = zone.find(labels(name));
-        if (found instanceof Zone.Instances instances) {
+        DnsZone.Found found = zone.find(labels(name));
+        if (found instanceof DnsZone.Instances instances) {
             Map<InetSocketAddress, Integer> addresses = addresses(instances.all());
             if (addresses.isEmpty()) {
                 return Rcode.SERVFAIL; // no host name has an address yet
             }
             addInstances(answer, addresses, maxBytes);
-        } else if (found instanceof Zone.Address it && isAsked(type, it.address())) {
+        } else if (found instanceof DnsZone.Address it && isAsked(type, it.address())) {
             answer.addRecord(record(name, it.address()), Section.ANSWER);
         } else if (name.equals(domain) && type == Type.SOA) {
             answer.addRecord(soa, Section.ANSWER);
@@ -222,7 +222,7 @@ public final class DnsAnswers {
         if (answer.getHeader().getCount(Section.ANSWER) == 0) {
             answer.addRecord(soa, Section.AUTHORITY);
         }
-        return found == Zone.Nothing.UNKNOWN ? Rcode.NXDOMAIN : Rcode.NOERROR;
+        return found == DnsZone.Nothing.UNKNOWN ? Rcode.NXDOMAIN : Rcode.NOERROR;
     }
 
     private List<String> labels(Name name) {

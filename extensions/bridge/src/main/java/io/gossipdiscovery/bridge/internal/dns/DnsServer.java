@@ -4,8 +4,8 @@ import io.gossipdiscovery.bridge.Api;
 import io.gossipdiscovery.bridge.BridgeSettingException;
 import io.gossipdiscovery.bridge.internal.dns.DnsAnswers.Transport;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
-import io.gossipdiscovery.bridge.internal.runtime.Counters.Count;
-import io.gossipdiscovery.bridge.internal.runtime.Ports;
+import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters.Count;
+import io.gossipdiscovery.bridge.internal.runtime.ServerPorts;
 import io.gossipdiscovery.spi.BackgroundLog;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
@@ -81,9 +81,9 @@ public final class DnsServer {
                             .channel(NioDatagramChannel.class)
                             .handler(new Udp())
                             .bind(address);
-            InetSocketAddress bound = Ports.await(Api.DNS, address, udp);
+            InetSocketAddress bound = ServerPorts.await(Api.DNS, address, udp);
             try {
-                return Ports.listen(Api.DNS, bound, context.loop(), this::accept);
+                return ServerPorts.listen(Api.DNS, bound, context.loop(), this::accept);
             } catch (BridgeSettingException e) {
                 udp.channel().close();
                 if (address.getPort() != 0 || attempt == MAX_ATTEMPTS) {

@@ -6,8 +6,8 @@ import com.google.gson.JsonParser;
 
 import io.gossipdiscovery.bridge.internal.http.Request;
 import io.gossipdiscovery.bridge.internal.http.Response;
-import io.gossipdiscovery.bridge.internal.registry.Field;
-import io.gossipdiscovery.bridge.internal.registry.Registration;
+import io.gossipdiscovery.bridge.internal.registry.EurekaField;
+import io.gossipdiscovery.bridge.internal.registry.EurekaRegistration;
 import io.gossipdiscovery.model.Instance;
 
 import java.io.BufferedWriter;
@@ -33,7 +33,7 @@ import javax.xml.stream.XMLStreamException;
 public record Documents(boolean isJson, boolean isGzipped) {
     @FunctionalInterface
     private interface Content {
-        void write(Output out) throws IOException, XMLStreamException;
+        void write(DocumentWriter out) throws IOException, XMLStreamException;
     }
 
     /** Returns the format that a client wants. As in Eureka, it is XML unless it names JSON. */
@@ -49,14 +49,14 @@ public record Documents(boolean isJson, boolean isGzipped) {
      *
      * @param applications the instances of each one
      */
-    public Response applications(Collection<List<Registration>> applications, String hash) {
+    public Response applications(Collection<List<EurekaRegistration>> applications, String hash) {
         return write(
                 out -> {
                     out.begin("applications");
                     out.text("versions__delta", "1");
                     out.text("apps__hashcode", hash);
                     out.beginList("application");
-                    for (List<Registration> instances : applications) {
+                    for (List<EurekaRegistration> instances : applications) {
                         application(out, instances);
                     }
                     out.endList();
@@ -64,11 +64,11 @@ public record Documents(boolean isJson, boolean isGzipped) {
                 });
     }
 
-    Response application(List<Registration> instances) {
+    Response application(List<EurekaRegistration> instances) {
         return write(out -> application(out, instances));
     }
 
-    public Response instance(Registration instance) {
+    public Response instance(EurekaRegistration instance) {
         return write(out -> instance(out, instance));
     }
 
@@ -79,7 +79,8 @@ public record Documents(boolean isJson, boolean isGzipped) {
                         new OutputStreamWriter(
                                 isGzipped ? new GZIPOutputStream(bytes) : bytes,
                                 StandardCharsets.UTF_8))) {
-            Output out = isJson ? new Output.Json(writer) : new Output.Xml(writer);
+            DocumentWriter out =
+                    isJson ? new DocumentWriter.Json(writer) : new DocumentWriter.Xml(writer);
             content.write(out);
             out.finish();
         } catch (IOException | XMLStreamException e) {
@@ -91,58 +92,64 @@ public record Documents(boolean isJson, boolean isGzipped) {
         return isGzipped ? response.withHeader("Content-Encoding", "gzip") : response;
     }
 
-    private void application(Output out, List<Registration> instances)
+    private void application(DocumentWriter out, List<EurekaRegistration> instances)
             throws IOException, XMLStreamException {
         out.begin("application");
         out.text("name", instances.get(0).instance().service().toUpperCase(Locale.ROOT));
         out.beginList("instance");
-        for (Registration instance : instances) {
+        for (EurekaRegistration instance : instances) {
             instance(out, instance);
         }
         out.endList();
         out.end();
     }
 
-    private void instance(Output out, Registration it) throws IOException, XMLStreamException {
+    private void instance(DocumentWriter out, EurekaRegistration it)
+            throws IOException, XMLStreamException {
         Instance instance = it.instance();
         out.begin("instance");
         out.text("instanceId", instance.id());
         out.text("hostName", instance.host());
         out.text("app", instance.service().toUpperCase(Locale.ROOT));
-        out.text("ipAddr", it.get(Field.IP));
-        out.text("status", Registration.status(instance.status().name()).name());
+        out.text("ipAddr", it.get(EurekaField.IP));
+        out.text("status", EurekaRegistration.status(instance.status().name()).name());
         out.text(isJson ? "overriddenStatus" : "overriddenstatus", it.override().name());
-        out.port("port", (int) it.number(Field.PORT), it.get(Field.PORT_ENABLED).equals("true"));
-        out.port("securePort", (int) it.number(Field.SECURE_PORT), instance.secure());
+        out.port(
+                "port",
+                (int) it.number(EurekaField.PORT),
+                it.get(EurekaField.PORT_ENABLED).equals("true"));
+        out.port("securePort", (int) it.number(EurekaField.SECURE_PORT), instance.secure());
         out.number("countryId", 1);
         dataCenter(out, it);
         lease(out, it);
         metadata(out, instance.metadata());
-        for (Map.Entry<Field, String> field : RegistrationReader.TEXTS.entrySet()) {
+        for (Map.Entry<EurekaField, String> field : RegistrationReader.TEXTS.entrySet()) {
             if (!it.get(field.getKey()).isEmpty()) {
                 out.text(field.getValue(), it.get(field.getKey()));
             }
         }
         out.text("isCoordinatingDiscoveryServer", "false");
-        out.text("lastUpdatedTimestamp", String.valueOf(it.number(Field.DIRTY)));
-        out.text("lastDirtyTimestamp", String.valueOf(it.number(Field.DIRTY)));
+        out.text("lastUpdatedTimestamp", String.valueOf(it.number(EurekaField.DIRTY)));
+        out.text("lastDirtyTimestamp", String.valueOf(it.number(EurekaField.DIRTY)));
         out.text("actionType", "ADDED");
         out.end();
     }
 
     /** Writes 0 for the times, which bridges do not share. */
-    private static void lease(Output out, Registration it) throws IOException, XMLStreamException {
+    private static void lease(DocumentWriter out, EurekaRegistration it)
+            throws IOException, XMLStreamException {
         out.begin("leaseInfo");
-        out.number("renewalIntervalInSecs", (int) it.number(Field.RENEWAL_SECONDS));
-        out.number("durationInSecs", (int) it.number(Field.LEASE_SECONDS));
+        out.number("renewalIntervalInSecs", (int) it.number(EurekaField.RENEWAL_SECONDS));
+        out.number("durationInSecs", (int) it.number(EurekaField.LEASE_SECONDS));
         for (String event : List.of("registration", "lastRenewal", "eviction", "serviceUp")) {
             out.number(event + "Timestamp", 0);
         }
         out.end();
     }
 
-    private void dataCenter(Output out, Registration it) throws IOException, XMLStreamException {
-        boolean isAmazon = it.get(Field.DATA_CENTER).equals("Amazon");
+    private void dataCenter(DocumentWriter out, EurekaRegistration it)
+            throws IOException, XMLStreamException {
+        boolean isAmazon = it.get(EurekaField.DATA_CENTER).equals("Amazon");
         out.begin("dataCenterInfo");
         out.attribute(
                 "class",
@@ -151,7 +158,7 @@ public record Documents(boolean isJson, boolean isGzipped) {
                         : "com.netflix.appinfo.InstanceInfo$DefaultDataCenterInfo");
         out.text("name", isAmazon ? "Amazon" : "MyOwn");
         if (isAmazon) {
-            metadata(out, texts(it.get(Field.DATA_CENTER_METADATA)));
+            metadata(out, texts(it.get(EurekaField.DATA_CENTER_METADATA)));
         }
         out.end();
     }
@@ -170,11 +177,13 @@ public record Documents(boolean isJson, boolean isGzipped) {
         return texts;
     }
 
-    private void metadata(Output out, Map<String, String> metadata)
+    private void metadata(DocumentWriter out, Map<String, String> metadata)
             throws IOException, XMLStreamException {
         out.begin("metadata");
         for (Map.Entry<String, String> entry : metadata.entrySet()) {
-            out.text(isJson ? entry.getKey() : Output.Xml.name(entry.getKey()), entry.getValue());
+            out.text(
+                    isJson ? entry.getKey() : DocumentWriter.Xml.name(entry.getKey()),
+                    entry.getValue());
         }
         out.end();
     }

@@ -5,15 +5,15 @@ import io.gossipdiscovery.bridge.internal.http.Handler;
 import io.gossipdiscovery.bridge.internal.http.Refusal;
 import io.gossipdiscovery.bridge.internal.http.Request;
 import io.gossipdiscovery.bridge.internal.http.Response;
-import io.gossipdiscovery.bridge.internal.readiness.Startup;
-import io.gossipdiscovery.bridge.internal.registry.Cluster;
-import io.gossipdiscovery.bridge.internal.registry.Field;
+import io.gossipdiscovery.bridge.internal.readiness.ReadinessTracker;
+import io.gossipdiscovery.bridge.internal.registry.ClusterRegistrations;
+import io.gossipdiscovery.bridge.internal.registry.DoubleRegistrationWarnings;
+import io.gossipdiscovery.bridge.internal.registry.EurekaField;
+import io.gossipdiscovery.bridge.internal.registry.EurekaRegistration;
+import io.gossipdiscovery.bridge.internal.registry.HostNameCache;
 import io.gossipdiscovery.bridge.internal.registry.Lease;
-import io.gossipdiscovery.bridge.internal.registry.Names;
 import io.gossipdiscovery.bridge.internal.registry.Prober;
-import io.gossipdiscovery.bridge.internal.registry.Registration;
 import io.gossipdiscovery.bridge.internal.registry.Registry;
-import io.gossipdiscovery.bridge.internal.registry.TwinWarnings;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -37,21 +37,21 @@ public final class EurekaApi implements Handler {
 
     private final BridgeContext context;
     private final GossipDiscovery node;
-    private final Startup startup;
-    private final Names names = new Names();
+    private final ReadinessTracker startup;
+    private final HostNameCache names = new HostNameCache();
     private final Prober prober;
     private final Registry registry;
     private final Listing listing;
-    private final TwinWarnings twins;
+    private final DoubleRegistrationWarnings doubleRegistrations;
 
-    public EurekaApi(BridgeContext context, Startup startup) {
+    public EurekaApi(BridgeContext context, ReadinessTracker startup) {
         this.context = context;
         this.startup = startup;
         node = context.node();
         prober = new Prober(context, names);
         registry = prober.registry();
         listing = new Listing(node, names);
-        twins = new TwinWarnings(node);
+        doubleRegistrations = new DoubleRegistrationWarnings(node);
     }
 
     /** Starts the timers, watchers and threads. The result ends those outside the event loop. */
@@ -62,7 +62,7 @@ public final class EurekaApi implements Handler {
         parts.add(node.watch(node::catalog, listing::remember, context.loop()));
         parts.add(startup.compareWithOtherBridges());
         if (!context.config().copyFrom().isEmpty()) {
-            parts.add(new Copier(context, registry, startup, twins).start());
+            parts.add(new OldServerCopier(context, registry, startup, doubleRegistrations).start());
         }
         context.loop()
                 .scheduleWithFixedDelay(
@@ -104,7 +104,7 @@ public final class EurekaApi implements Handler {
                             ? listing.delta(format)
                             : listing.application(service, format);
             case "apps/2" -> {
-                Registration listed = listing.instance(service, path.get(2));
+                EurekaRegistration listed = listing.instance(service, path.get(2));
                 yield instance(
                         listed != null
                                 ? listed
@@ -112,13 +112,13 @@ public final class EurekaApi implements Handler {
                         format);
             }
             case "instances/1" -> instance(listing.instance(null, name), format);
-            case "vips/1" -> listing.vip(Field.VIP, name, format);
-            case "svips/1" -> listing.vip(Field.SECURE_VIP, name, format);
+            case "vips/1" -> listing.vip(EurekaField.VIP, name, format);
+            case "svips/1" -> listing.vip(EurekaField.SECURE_VIP, name, format);
             default -> throw unknownPath();
         };
     }
 
-    private static Response instance(@Nullable Registration found, Documents format) {
+    private static Response instance(@Nullable EurekaRegistration found, Documents format) {
         return found == null ? notFound() : new Documents(format.isJson(), false).instance(found);
     }
 
@@ -176,7 +176,7 @@ public final class EurekaApi implements Handler {
         if (!request.header("Content-Type").toLowerCase(Locale.ROOT).contains("json")) {
             throw new Refusal(415, "Register with JSON, and Content-Type: application/json.");
         }
-        Registration registration = RegistrationReader.read(request.body());
+        EurekaRegistration registration = RegistrationReader.read(request.body());
         if (!registration.instance().service().equals(service)) {
             throw new Refusal(400, "The URL names another application than 'app' in the body.");
         }
@@ -185,7 +185,7 @@ public final class EurekaApi implements Handler {
         }
         SiteNames.check(node.catalog(), registration);
         prober.heard(registry.register(registration), request.connection());
-        twins.check(registration);
+        doubleRegistrations.check(registration);
         return Response.empty(204);
     }
 
@@ -215,11 +215,11 @@ public final class EurekaApi implements Handler {
     private Response changeStatus(Request request, Instance.Key key) {
         boolean isSet = request.method().equals("PUT");
         String value = request.parameter("value");
-        InstanceStatus status = Registration.status(String.valueOf(value));
+        InstanceStatus status = EurekaRegistration.status(String.valueOf(value));
         if (!status.name().equals(value) && (isSet || value != null)) {
             throw new Refusal(400, "value must be UP, DOWN, STARTING, OUT_OF_SERVICE or UNKNOWN.");
         }
-        Registration known = registry.find(key);
+        EurekaRegistration known = registry.find(key);
         if (known == null) {
             return notRegistered(key);
         }
@@ -234,7 +234,7 @@ public final class EurekaApi implements Handler {
     }
 
     private Response changeMetadata(Request request, Instance.Key key) {
-        Registration known = registry.find(key);
+        EurekaRegistration known = registry.find(key);
         if (known == null) {
             return notRegistered(key);
         }
@@ -250,7 +250,7 @@ public final class EurekaApi implements Handler {
     }
 
     private Response notRegistered(Instance.Key key) {
-        if (Cluster.hasOtherInstance(node.catalog(), key)) {
+        if (ClusterRegistrations.hasOtherInstance(node.catalog(), key)) {
             throw belongsToMember();
         }
         return notFound();

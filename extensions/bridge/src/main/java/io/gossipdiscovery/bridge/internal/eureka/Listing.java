@@ -3,11 +3,11 @@ package io.gossipdiscovery.bridge.internal.eureka;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.http.Refusal;
 import io.gossipdiscovery.bridge.internal.http.Response;
-import io.gossipdiscovery.bridge.internal.registry.Field;
-import io.gossipdiscovery.bridge.internal.registry.Names;
-import io.gossipdiscovery.bridge.internal.registry.Registration;
-import io.gossipdiscovery.bridge.internal.runtime.Borrowed;
-import io.gossipdiscovery.bridge.internal.runtime.Imports;
+import io.gossipdiscovery.bridge.internal.registry.EurekaField;
+import io.gossipdiscovery.bridge.internal.registry.EurekaRegistration;
+import io.gossipdiscovery.bridge.internal.registry.HostNameCache;
+import io.gossipdiscovery.bridge.internal.runtime.RemoteInstances;
+import io.gossipdiscovery.bridge.internal.runtime.ServiceAliases;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.model.Instance;
@@ -48,11 +48,15 @@ final class Listing {
     private record Key(String kind, String name, Documents format) {}
 
     private final GossipDiscovery node;
-    private final Names names;
+    private final HostNameCache names;
     private final Router router = Router.create();
     private final Map<Key, Response> kept = new HashMap<>();
-    private final Map<Field, Borrowed> vips =
-            Map.of(Field.VIP, vipsIn(Field.VIP), Field.SECURE_VIP, vipsIn(Field.SECURE_VIP));
+    private final Map<EurekaField, ServiceAliases> vips =
+            Map.of(
+                    EurekaField.VIP,
+                    vipsIn(EurekaField.VIP),
+                    EurekaField.SECURE_VIP,
+                    vipsIn(EurekaField.SECURE_VIP));
     private Catalog catalog;
     private long namesVersion;
     private long keptBytes;
@@ -62,14 +66,14 @@ final class Listing {
     /** Changes with the contents, and differs between bridges. */
     private long edition = ThreadLocalRandom.current().nextLong();
 
-    Listing(GossipDiscovery node, Names names) {
+    Listing(GossipDiscovery node, HostNameCache names) {
         this.node = node;
         this.names = names;
         catalog = node.catalog();
     }
 
-    private static Borrowed vipsIn(Field field) {
-        return new Borrowed(it -> Registration.unpack(it).vips(field));
+    private static ServiceAliases vipsIn(EurekaField field) {
+        return new ServiceAliases(it -> EurekaRegistration.unpack(it).vips(field));
     }
 
     /** Call it after each change of the catalog. */
@@ -93,8 +97,8 @@ final class Listing {
                 () -> format.applications(List.of(), "FULL_" + Long.toHexString(edition) + "_"));
     }
 
-    Response vip(Field field, String vip, Documents format) {
-        Predicate<Registration> hasVip =
+    Response vip(EurekaField field, String vip, Documents format) {
+        Predicate<EurekaRegistration> hasVip =
                 it -> Arrays.stream(it.get(field).split(",")).anyMatch(vip::equalsIgnoreCase);
         return keep(
                 new Key(field.name(), vip, format),
@@ -109,7 +113,7 @@ final class Listing {
         return keep(
                 new Key("app", service, format),
                 () -> {
-                    List<Registration> instances = instances(catalog, service, any -> true);
+                    List<EurekaRegistration> instances = instances(catalog, service, any -> true);
                     if (instances.isEmpty()) {
                         throw new Refusal(404, "This application has no instances.");
                     }
@@ -118,10 +122,10 @@ final class Listing {
     }
 
     /** Returns an instance of one service, or of any if that is null. */
-    @Nullable Registration instance(@Nullable String service, String id) {
+    @Nullable EurekaRegistration instance(@Nullable String service, String id) {
         Catalog latest = node.catalog();
         for (String name : service == null ? latest.services() : List.of(service)) {
-            List<Registration> found =
+            List<EurekaRegistration> found =
                     instances(latest, name, it -> ClientView.of(name, it).id().equals(id));
             if (!found.isEmpty()) {
                 return found.get(0);
@@ -154,11 +158,11 @@ final class Listing {
     }
 
     private Response select(
-            Documents format, List<String> services, Predicate<Registration> filter) {
-        List<List<Registration>> applications = new ArrayList<>();
+            Documents format, List<String> services, Predicate<EurekaRegistration> filter) {
+        List<List<EurekaRegistration>> applications = new ArrayList<>();
         Map<String, Integer> statuses = new TreeMap<>();
         for (String service : services) {
-            List<Registration> instances =
+            List<EurekaRegistration> instances =
                     instances(catalog, service, any -> true).stream().filter(filter).toList();
             if (!instances.isEmpty()) {
                 applications.add(instances);
@@ -171,10 +175,11 @@ final class Listing {
     }
 
     /** Returns the instances that get calls as UP, and the other live ones with another status. */
-    private List<Registration> instances(Catalog from, String service, Predicate<Instance> filter) {
+    private List<EurekaRegistration> instances(
+            Catalog from, String service, Predicate<Instance> filter) {
         remember(from);
         Route route = router.route(from, service.toLowerCase(Locale.ROOT), 0);
-        List<Registration> all = new ArrayList<>();
+        List<EurekaRegistration> all = new ArrayList<>();
         for (CatalogEntry entry : route.entries()) {
             if (filter.test(entry.instance())) {
                 all.add(describe(service, entry, InstanceStatus.UP));
@@ -199,12 +204,12 @@ final class Listing {
     }
 
     /** Gives an instance the name that the client has asked for, such as {@code orders--eu}. */
-    private Registration named(String service, CatalogEntry entry, Registration it) {
+    private EurekaRegistration named(String service, CatalogEntry entry, EurekaRegistration it) {
         if (!service.equalsIgnoreCase(it.instance().service())) {
             try {
-                return new Registration(it.instance().withService(service), it.fields())
-                        .with(Field.VIP, service)
-                        .with(Field.SECURE_VIP, service);
+                return new EurekaRegistration(it.instance().withService(service), it.fields())
+                        .with(EurekaField.VIP, service)
+                        .with(EurekaField.SECURE_VIP, service);
             } catch (IllegalArgumentException e) {
                 throw new Refusal(404, "This name is too long.");
             }
@@ -214,32 +219,33 @@ final class Listing {
         }
         // With the VIP addresses of its own site, an import would get calls that are meant for
         // here.
-        Registration remote = it;
-        for (Map.Entry<Field, Borrowed> field : vips.entrySet()) {
-            List<String> borrowed = field.getValue().of(service, entry);
+        EurekaRegistration remote = it;
+        for (Map.Entry<EurekaField, ServiceAliases> field : vips.entrySet()) {
+            List<String> inherited = field.getValue().of(service, entry);
             remote =
                     remote.with(
                             field.getKey(),
-                            borrowed.isEmpty()
+                            inherited.isEmpty()
                                     ? it.instance().service()
-                                    : String.join(",", borrowed));
+                                    : String.join(",", inherited));
         }
         return remote;
     }
 
-    private Registration describe(String service, CatalogEntry entry, InstanceStatus status) {
-        Registration it =
+    private EurekaRegistration describe(String service, CatalogEntry entry, InstanceStatus status) {
+        EurekaRegistration it =
                 named(
                         service,
                         entry,
-                        Registration.unpack(
-                                        Imports.shown(service, entry.instance()).withStatus(status))
+                        EurekaRegistration.unpack(
+                                        RemoteInstances.shown(service, entry.instance())
+                                                .withStatus(status))
                                 .withAllowedAddresses(node.self().address()));
-        if (Registration.isMarked(entry)) {
+        if (EurekaRegistration.isMarked(entry)) {
             return it;
         }
         // Some clients drop an instance whose ipAddr is a name.
         InetAddress address = names.address(entry.instance().host());
-        return address == null ? it : it.with(Field.IP, NetUtil.toAddressString(address));
+        return address == null ? it : it.with(EurekaField.IP, NetUtil.toAddressString(address));
     }
 }

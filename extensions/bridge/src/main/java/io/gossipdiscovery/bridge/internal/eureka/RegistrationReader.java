@@ -5,8 +5,8 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 
-import io.gossipdiscovery.bridge.internal.registry.Field;
-import io.gossipdiscovery.bridge.internal.registry.Registration;
+import io.gossipdiscovery.bridge.internal.registry.EurekaField;
+import io.gossipdiscovery.bridge.internal.registry.EurekaRegistration;
 import io.gossipdiscovery.model.Instance;
 
 import java.nio.charset.StandardCharsets;
@@ -21,22 +21,22 @@ import java.util.TreeMap;
  */
 public final class RegistrationReader {
     /** The fields that are only a text, and Eureka's names for them. */
-    static final Map<Field, String> TEXTS =
+    static final Map<EurekaField, String> TEXTS =
             new EnumMap<>(
                     Map.of(
-                            Field.VIP, "vipAddress",
-                            Field.SECURE_VIP, "secureVipAddress",
-                            Field.HOME_URL, "homePageUrl",
-                            Field.HEALTH_URL, "healthCheckUrl",
-                            Field.STATUS_URL, "statusPageUrl",
-                            Field.SECURE_HEALTH_URL, "secureHealthCheckUrl",
-                            Field.GROUP, "appGroupName",
-                            Field.ASG, "asgName"));
+                            EurekaField.VIP, "vipAddress",
+                            EurekaField.SECURE_VIP, "secureVipAddress",
+                            EurekaField.HOME_URL, "homePageUrl",
+                            EurekaField.HEALTH_URL, "healthCheckUrl",
+                            EurekaField.STATUS_URL, "statusPageUrl",
+                            EurekaField.SECURE_HEALTH_URL, "secureHealthCheckUrl",
+                            EurekaField.GROUP, "appGroupName",
+                            EurekaField.ASG, "asgName"));
 
     private RegistrationReader() {}
 
     /** Reads the body of a registration. */
-    public static Registration read(byte[] body) {
+    public static EurekaRegistration read(byte[] body) {
         JsonElement root;
         try {
             root = JsonParser.parseString(new String(body, StandardCharsets.UTF_8));
@@ -49,24 +49,24 @@ public final class RegistrationReader {
         return read(object(root.getAsJsonObject(), "instance"));
     }
 
-    static Registration read(JsonObject json) {
-        Map<Field, String> fields = new EnumMap<>(Field.class);
+    static EurekaRegistration read(JsonObject json) {
+        Map<EurekaField, String> fields = new EnumMap<>(EurekaField.class);
         TEXTS.forEach((field, name) -> fields.put(field, text(json, name, "")));
-        fields.put(Field.GROUP, text(json, "appGroupName", "").toUpperCase(Locale.ROOT));
-        fields.put(Field.IP, required(json, "ipAddr"));
-        fields.put(Field.DIRTY, String.valueOf(number(json, "lastDirtyTimestamp", 0)));
+        fields.put(EurekaField.GROUP, text(json, "appGroupName", "").toUpperCase(Locale.ROOT));
+        fields.put(EurekaField.IP, required(json, "ipAddr"));
+        fields.put(EurekaField.DIRTY, String.valueOf(number(json, "lastDirtyTimestamp", 0)));
         String override = text(json, "overriddenStatus", text(json, "overriddenstatus", ""));
-        fields.put(Field.OVERRIDE, Registration.status(override).name());
+        fields.put(EurekaField.OVERRIDE, EurekaRegistration.status(override).name());
         JsonObject lease = object(json, "leaseInfo");
-        fields.put(Field.LEASE_SECONDS, seconds(lease, "durationInSecs", 90));
-        fields.put(Field.RENEWAL_SECONDS, seconds(lease, "renewalIntervalInSecs", 30));
+        fields.put(EurekaField.LEASE_SECONDS, seconds(lease, "durationInSecs", 90));
+        fields.put(EurekaField.RENEWAL_SECONDS, seconds(lease, "renewalIntervalInSecs", 30));
 
         int port = port(json, "port", 7001); // Eureka's defaults
         int securePort = port(json, "securePort", 7002);
         boolean isSecure = isEnabled(json, "securePort", false);
-        fields.put(Field.PORT, String.valueOf(port));
-        fields.put(Field.SECURE_PORT, String.valueOf(securePort));
-        fields.put(Field.PORT_ENABLED, String.valueOf(isEnabled(json, "port", true)));
+        fields.put(EurekaField.PORT, String.valueOf(port));
+        fields.put(EurekaField.SECURE_PORT, String.valueOf(securePort));
+        fields.put(EurekaField.PORT_ENABLED, String.valueOf(isEnabled(json, "port", true)));
 
         String host = required(json, "hostName");
         String id = text(json, "instanceId", readDataCenter(json, fields, host));
@@ -75,32 +75,35 @@ public final class RegistrationReader {
         Instance instance =
                 Instance.of(service, id, host, isSecure ? securePort : port)
                         .withSecure(isSecure)
-                        .withStatus(Registration.status(status));
-        return withMetadata(new Registration(instance, fields), texts(json, "metadata"));
+                        .withStatus(EurekaRegistration.status(status));
+        return withMetadata(new EurekaRegistration(instance, fields), texts(json, "metadata"));
     }
 
     /** Returns a registration with more metadata. */
-    static Registration withMetadata(Registration registration, Map<String, String> more) {
-        if (more.containsKey(Registration.MARK)) {
+    static EurekaRegistration withMetadata(
+            EurekaRegistration registration, Map<String, String> more) {
+        if (more.containsKey(EurekaRegistration.MARK)) {
             throw new IllegalArgumentException(
-                    "the bridge needs the metadata " + Registration.MARK + " for itself");
+                    "the bridge needs the metadata " + EurekaRegistration.MARK + " for itself");
         }
         Map<String, String> all = new TreeMap<>(registration.instance().metadata());
         all.putAll(more);
         all.remove("@class"); // Java's mark of an empty map
-        return new Registration(registration.instance().withMetadata(all), registration.fields());
+        return new EurekaRegistration(
+                registration.instance().withMetadata(all), registration.fields());
     }
 
     /** Returns the id of an instance that has no {@code instanceId}. */
-    private static String readDataCenter(JsonObject json, Map<Field, String> fields, String host) {
+    private static String readDataCenter(
+            JsonObject json, Map<EurekaField, String> fields, String host) {
         JsonObject center = object(json, "dataCenterInfo");
         boolean isAmazon = text(center, "name", "").equals("Amazon");
         JsonObject metadata = new JsonObject();
         if (isAmazon) {
             texts(center, "metadata").forEach(metadata::addProperty);
         }
-        fields.put(Field.DATA_CENTER, isAmazon ? "Amazon" : "MyOwn");
-        fields.put(Field.DATA_CENTER_METADATA, isAmazon ? metadata.toString() : "");
+        fields.put(EurekaField.DATA_CENTER, isAmazon ? "Amazon" : "MyOwn");
+        fields.put(EurekaField.DATA_CENTER_METADATA, isAmazon ? metadata.toString() : "");
         return text(metadata, "instance-id", host);
     }
 

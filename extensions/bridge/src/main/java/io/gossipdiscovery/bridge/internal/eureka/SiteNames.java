@@ -1,7 +1,7 @@
 package io.gossipdiscovery.bridge.internal.eureka;
 
 import io.gossipdiscovery.bridge.internal.http.Refusal;
-import io.gossipdiscovery.bridge.internal.registry.Registration;
+import io.gossipdiscovery.bridge.internal.registry.EurekaRegistration;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.spi.node.ClientView;
@@ -25,7 +25,7 @@ final class SiteNames {
     }
 
     /** Returns why a client cannot have this registration, or empty if it can. */
-    static Optional<String> problem(Catalog catalog, Registration it) {
+    static Optional<String> problem(Catalog catalog, EurekaRegistration it) {
         if (hasSite(catalog, it.instance().service())
                 || it.vips().stream().anyMatch(vip -> hasSite(catalog, vip))) {
             return Optional.of("its name or VIP address ends in the name of a site");
@@ -36,7 +36,7 @@ final class SiteNames {
     }
 
     /** Returns the registration, or throws a {@link Refusal}. */
-    static Registration check(Catalog catalog, Registration registration) {
+    static EurekaRegistration check(Catalog catalog, EurekaRegistration registration) {
         Optional<String> problem = problem(catalog, registration);
         if (problem.isPresent()) {
             throw new Refusal(

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.bridge.internal.exports;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.bridge.internal.readiness.Startup;
+import io.gossipdiscovery.bridge.internal.readiness.ReadinessTracker;
 import io.gossipdiscovery.diagnostics.Diagnostics;
 import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.Holding;
@@ -52,7 +52,7 @@ final class ClusterKnowledge {
     private boolean knowsMembers() {
         List<Member> live = node.members().stream().filter(it -> it.status().isLive()).toList();
         return live.stream().allMatch(Member::isVisible)
-                && (live.size() > 1 || !Startup.hasOtherSeeds(node) || isSiteOfOneNode());
+                && (live.size() > 1 || !ReadinessTracker.hasOtherSeeds(node) || isSiteOfOneNode());
     }
 
     /** On loopback, a node has seeds by default, and no network can cut it off from them. */
@@ -92,7 +92,7 @@ final class ClusterKnowledge {
 
     /** Returns whether members may still return: this node or its seed may have been down. */
     boolean isNew(long nowNanos) {
-        return nowNanos - learnedNanos < Startup.REUNION_NANOS;
+        return nowNanos - learnedNanos < ReadinessTracker.REUNION_NANOS;
     }
 
     /** Returns a number that changes each time the node learns its cluster again. */

@@ -5,13 +5,13 @@ import io.gossipdiscovery.bridge.internal.http.Refusal;
 import io.gossipdiscovery.bridge.internal.http.Request;
 import io.gossipdiscovery.bridge.internal.http.Response;
 import io.gossipdiscovery.bridge.internal.link.Answer;
-import io.gossipdiscovery.bridge.internal.link.Failure;
-import io.gossipdiscovery.bridge.internal.link.Groups;
+import io.gossipdiscovery.bridge.internal.link.InstanceGroups;
 import io.gossipdiscovery.bridge.internal.link.LinkCipher;
 import io.gossipdiscovery.bridge.internal.link.LinkContext;
 import io.gossipdiscovery.bridge.internal.link.LinkCounters.Count;
 import io.gossipdiscovery.bridge.internal.link.LinkKeys;
 import io.gossipdiscovery.bridge.internal.link.Poll;
+import io.gossipdiscovery.bridge.internal.link.PollFailure;
 import io.gossipdiscovery.model.Subscription;
 
 import java.util.LinkedHashMap;
@@ -110,7 +110,7 @@ public final class Exporter implements Handler {
     }
 
     private Open open(byte[] message) {
-        Failure failure = Failure.OTHER_KEY;
+        PollFailure failure = PollFailure.OTHER_KEY;
         try {
             LinkCipher.checkHead(message);
             for (Peer peer : peers) {
@@ -119,15 +119,15 @@ public final class Exporter implements Handler {
                     try {
                         Poll poll = Poll.read(cipher.decrypt(message));
                         return new Open(peer, poll, System.nanoTime(), new CompletableFuture<>());
-                    } catch (Failure.Found e) {
+                    } catch (PollFailure.Found e) {
                         failure = e.failure(); // a reloaded file may have another link's key
                     }
                 }
             }
-        } catch (Failure.Found e) {
+        } catch (PollFailure.Found e) {
             failure = e.failure();
         } catch (IllegalArgumentException e) {
-            failure = Failure.DAMAGED;
+            failure = PollFailure.DAMAGED;
         }
         context.counters().add(Count.REQUESTS_DENIED);
         throw failure.refusal();
@@ -142,15 +142,16 @@ public final class Exporter implements Handler {
         }
         if (open.poll.number() <= session.number) {
             context.counters().add(Count.REQUESTS_REPLAYED);
-            throw Failure.REPLAYED.refusal();
+            throw PollFailure.REPLAYED.refusal();
         }
         session.number = open.poll.number();
         checkReady(open.sinceNanos);
         OptionalLong period = OptionalLong.of(knowledge.period());
         if (knowledge.isNew(open.sinceNanos) && !session.agreedIn.equals(period)) {
-            Groups.Hash hash = open.poll.hash();
-            if (!hash.equals(Groups.EMPTY.hash()) && !hash.equals(export(open).groups().hash())) {
-                throw Failure.NOT_READY.refusal();
+            InstanceGroups.Hash hash = open.poll.hash();
+            if (!hash.equals(InstanceGroups.EMPTY.hash())
+                    && !hash.equals(export(open).groups().hash())) {
+                throw PollFailure.NOT_READY.refusal();
             }
             session.agreedIn = period;
         }
@@ -158,7 +159,7 @@ public final class Exporter implements Handler {
 
     private void checkReady(long nowNanos) {
         if (!knowledge.isReady(nowNanos)) {
-            throw Failure.NOT_READY.refusal();
+            throw PollFailure.NOT_READY.refusal();
         }
     }
 
@@ -192,7 +193,7 @@ public final class Exporter implements Handler {
             Exports.Export export = export(open); // first, so that the node's state is newer
             checkReady(now);
             if (knowledge.period() - open.sinceNanos > 0) {
-                throw Failure.NOT_READY.refusal(); // the node has started again meanwhile
+                throw PollFailure.NOT_READY.refusal(); // the node has started again meanwhile
             }
             if (isDue || !export.groups().hash().equals(open.poll.hash())) {
                 Answer answer =

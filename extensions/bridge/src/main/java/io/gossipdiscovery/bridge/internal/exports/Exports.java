@@ -1,7 +1,7 @@
 package io.gossipdiscovery.bridge.internal.exports;
 
-import io.gossipdiscovery.bridge.internal.link.Groups;
 import io.gossipdiscovery.bridge.internal.link.Ingress;
+import io.gossipdiscovery.bridge.internal.link.InstanceGroups;
 import io.gossipdiscovery.bridge.internal.link.SharedMetadata;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings.LinkSettings;
@@ -44,16 +44,16 @@ final class Exports {
      * @param callable the number of their instances that are no last resort
      */
     record Export(
-            Groups groups,
+            InstanceGroups groups,
             List<String> notExported,
             List<String> tooLarge,
             List<String> services,
             int callable) {}
 
-    private record Service(Route route, List<Groups.Entry> entries, int bytes) {}
+    private record Service(Route route, List<InstanceGroups.Entry> entries, int bytes) {}
 
     private record Cached(
-            Catalog catalog, List<Route> routes, Groups groups, List<String> tooLarge) {}
+            Catalog catalog, List<Route> routes, InstanceGroups groups, List<String> tooLarge) {}
 
     Exports(SiteSettings settings) {
         home = settings.name();
@@ -95,7 +95,7 @@ final class Exports {
     }
 
     private Cached build(Catalog catalog, List<String> names, List<Route> routes) {
-        List<Groups.Entry> entries = new ArrayList<>();
+        List<InstanceGroups.Entry> entries = new ArrayList<>();
         List<String> tooLarge = new ArrayList<>();
         int bytes = 0;
         for (int i = 0; i < names.size(); i++) {
@@ -104,25 +104,26 @@ final class Exports {
                 service = encode(routes.get(i));
                 services.put(names.get(i), service);
             }
-            if (entries.size() + service.entries.size() > Groups.MAX_INSTANCES
-                    || bytes + service.bytes > Groups.MAX_BYTES) {
+            if (entries.size() + service.entries.size() > InstanceGroups.MAX_INSTANCES
+                    || bytes + service.bytes > InstanceGroups.MAX_BYTES) {
                 tooLarge.add(names.get(i));
             } else {
                 entries.addAll(service.entries);
                 bytes += service.bytes;
             }
         }
-        return new Cached(catalog, routes, Groups.of(entries), tooLarge);
+        return new Cached(catalog, routes, InstanceGroups.of(entries), tooLarge);
     }
 
     private Service encode(Route route) {
         InstanceStatus status = route.isFallback() ? InstanceStatus.DRAINING : InstanceStatus.UP;
-        List<Groups.Entry> entries =
+        List<InstanceGroups.Entry> entries =
                 instances(route.entries())
                         .sorted(Comparator.comparing(Instance::id))
-                        .map(it -> new Groups.Entry(it.withStatus(status)))
+                        .map(it -> new InstanceGroups.Entry(it.withStatus(status)))
                         .toList();
-        return new Service(route, entries, entries.stream().mapToInt(Groups.Entry::size).sum());
+        return new Service(
+                route, entries, entries.stream().mapToInt(InstanceGroups.Entry::size).sum());
     }
 
     private Stream<Instance> instances(List<CatalogEntry> entries) {

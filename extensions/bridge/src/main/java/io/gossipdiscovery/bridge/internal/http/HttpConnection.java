@@ -1,8 +1,8 @@
 package io.gossipdiscovery.bridge.internal.http;
 
 import io.gossipdiscovery.bridge.internal.access.ServicePatterns;
-import io.gossipdiscovery.bridge.internal.runtime.Counters;
-import io.gossipdiscovery.bridge.internal.runtime.Counters.Count;
+import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
+import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters.Count;
 import io.gossipdiscovery.spi.BackgroundLog;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -56,9 +56,9 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
 
     private final Channel channel;
     private final Handler handler;
-    private final Gate gate;
+    private final AccessCheck gate;
     private final Connections connections;
-    private final Counters counters;
+    private final BridgeCounters counters;
 
     private State state = State.IDLE;
     private @Nullable Request request;
@@ -69,9 +69,9 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
     public HttpConnection(
             Channel channel,
             Handler handler,
-            Gate gate,
+            AccessCheck gate,
             Connections connections,
-            Counters counters) {
+            BridgeCounters counters) {
         this.channel = channel;
         this.handler = handler;
         this.gate = gate;

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.bridge.internal.imports;
 
-import io.gossipdiscovery.bridge.internal.link.Group;
-import io.gossipdiscovery.bridge.internal.link.Groups;
+import io.gossipdiscovery.bridge.internal.link.InstanceGroup;
+import io.gossipdiscovery.bridge.internal.link.InstanceGroups;
 import io.gossipdiscovery.bridge.internal.link.SharedMetadata;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings.LinkSettings;
 import io.gossipdiscovery.model.Address;
@@ -23,7 +23,7 @@ final class ImportCheck {
     private final LinkSettings link;
     private final Address node;
     private final List<String> wanted;
-    private Map<Group, Checked> checked = new IdentityHashMap<>();
+    private Map<InstanceGroup, Checked> checked = new IdentityHashMap<>();
 
     /**
      * The result.
@@ -50,14 +50,14 @@ final class ImportCheck {
     }
 
     /** Checks all groups, of which only the changed ones are read again. */
-    Result check(Groups groups, Set<String> localAddresses) {
-        Map<Group, Checked> earlier = checked;
+    Result check(InstanceGroups groups, Set<String> localAddresses) {
+        Map<InstanceGroup, Checked> earlier = checked;
         checked = new IdentityHashMap<>();
         Map<String, Map<String, Instance>> byId = new LinkedHashMap<>();
         wanted.forEach(it -> byId.put(it, new TreeMap<>()));
         Set<String> forbidden = new TreeSet<>();
         Set<String> taken = new TreeSet<>();
-        for (Group group : groups.all()) {
+        for (InstanceGroup group : groups.all()) {
             Checked known = earlier.get(group);
             known = known == null ? read(group) : known;
             checked.put(group, known);
@@ -95,8 +95,8 @@ final class ImportCheck {
         return problems;
     }
 
-    private Checked read(Group group) {
-        Group.Content content = group.content();
+    private Checked read(InstanceGroup group) {
+        InstanceGroup.Content content = group.content();
         List<Import> imports = new ArrayList<>();
         for (Instance sent : content.instances()) {
             String service = sent.key().service();

@@ -1,10 +1,10 @@
 package io.gossipdiscovery.bridge.internal.imports;
 
 import io.gossipdiscovery.bridge.internal.link.Answer;
-import io.gossipdiscovery.bridge.internal.link.Failure;
-import io.gossipdiscovery.bridge.internal.link.Groups;
+import io.gossipdiscovery.bridge.internal.link.InstanceGroups;
 import io.gossipdiscovery.bridge.internal.link.LinkContext;
 import io.gossipdiscovery.bridge.internal.link.LinkKeys;
+import io.gossipdiscovery.bridge.internal.link.PollFailure;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings.LinkSettings;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.model.SiteLink.State;
@@ -36,7 +36,7 @@ public final class Link {
 
     private final LinkContext context;
     private final LinkSettings config;
-    private final Imports imports;
+    private final SiteImports imports;
     private final Poller poller;
 
     /** Null until the first poll. */
@@ -48,13 +48,13 @@ public final class Link {
     private Link(
             LinkContext context,
             LinkKeys keys,
-            Room room,
+            ImportQuota quota,
             LocalAddresses addresses,
             @Nullable SslContext tls) {
         this.context = context;
         config = keys.link();
         List<String> wanted = config.wanted();
-        imports = new Imports(context, config, room, addresses);
+        imports = new SiteImports(context, config, quota, addresses);
         poller = new Poller(context, keys, wanted, tls, new Results());
         report =
                 new SiteLink(
@@ -69,14 +69,14 @@ public final class Link {
 
     /** Creates the links of a node, which share its room. They begin with the first tick. */
     public static List<Link> of(LinkContext context, List<LinkKeys> keys) {
-        Room room = new Room();
+        ImportQuota quota = new ImportQuota();
         LocalAddresses addresses = new LocalAddresses(context.node());
         boolean needsTls =
                 keys.stream()
                         .flatMap(it -> it.link().urls().stream())
                         .anyMatch(url -> url.getScheme().equals("https"));
         SslContext tls = needsTls ? tls() : null;
-        return keys.stream().map(it -> new Link(context, it, room, addresses, tls)).toList();
+        return keys.stream().map(it -> new Link(context, it, quota, addresses, tls)).toList();
     }
 
     private static SslContext tls() {
@@ -119,7 +119,7 @@ public final class Link {
         private int changes;
 
         @Override
-        public Duration answered(Answer answer, Groups groups, Duration roundTrip) {
+        public Duration answered(Answer answer, InstanceGroups groups, Duration roundTrip) {
             LinkState current = state;
             changes = MAX_PAUSED_CHANGES;
             if (current != null) {
@@ -135,7 +135,7 @@ public final class Link {
         }
 
         @Override
-        public void failed(Failure failure) {
+        public void failed(PollFailure failure) {
             if (state != null) {
                 state.failed(System.nanoTime(), failure);
             }

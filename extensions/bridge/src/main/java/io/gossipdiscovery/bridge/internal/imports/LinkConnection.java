@@ -1,8 +1,8 @@
 package io.gossipdiscovery.bridge.internal.imports;
 
-import io.gossipdiscovery.bridge.internal.imports.Targets.Target;
+import io.gossipdiscovery.bridge.internal.imports.LinkAddresses.Target;
 import io.gossipdiscovery.bridge.internal.link.Answer;
-import io.gossipdiscovery.bridge.internal.link.Failure;
+import io.gossipdiscovery.bridge.internal.link.PollFailure;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -58,7 +58,7 @@ final class LinkConnection extends SimpleChannelInboundHandler<HttpObject> {
         /** Gets any complete answer, and the time from the request to its first bytes. */
         void answered(int status, byte[] body, Duration time);
 
-        void failed(Failure failure);
+        void failed(PollFailure failure);
 
         /** Reports that a large answer is arriving. */
         void progressed();
@@ -138,12 +138,12 @@ final class LinkConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     private void connected(ChannelFuture result) {
         if (result.cause() instanceof ConnectTimeoutException) {
-            fail(Failure.TIMEOUT);
+            fail(PollFailure.TIMEOUT);
         } else if (!result.isSuccess()) {
             fail(
                     result.cause() instanceof ConnectException
-                            ? Failure.REFUSED
-                            : Failure.UNREACHABLE);
+                            ? PollFailure.REFUSED
+                            : PollFailure.UNREACHABLE);
         } else if (!target.isSecure()) {
             write();
         }
@@ -155,7 +155,10 @@ final class LinkConnection extends SimpleChannelInboundHandler<HttpObject> {
             if (handshake.isSuccess()) {
                 write();
             } else {
-                fail(handshake.cause() instanceof SSLException ? Failure.TLS : Failure.CLOSED);
+                fail(
+                        handshake.cause() instanceof SSLException
+                                ? PollFailure.TLS
+                                : PollFailure.CLOSED);
             }
         }
     }
@@ -185,7 +188,7 @@ final class LinkConnection extends SimpleChannelInboundHandler<HttpObject> {
     boolean checkTimeout(long nowNanos) {
         boolean isLate = listener != null && nowNanos - progressNanos > TIMEOUT_NANOS;
         if (isLate) {
-            fail(Failure.TIMEOUT);
+            fail(PollFailure.TIMEOUT);
         }
         return isLate;
     }
@@ -202,7 +205,7 @@ final class LinkConnection extends SimpleChannelInboundHandler<HttpObject> {
         if (part.decoderResult().isFailure()) {
             boolean isCut =
                     part.decoderResult().cause() instanceof PrematureChannelClosureException;
-            fail(isCut ? Failure.CLOSED : Failure.NO_LINK_PORT);
+            fail(isCut ? PollFailure.CLOSED : PollFailure.NO_LINK_PORT);
             return;
         }
         if (part instanceof HttpResponse response) {
@@ -212,7 +215,7 @@ final class LinkConnection extends SimpleChannelInboundHandler<HttpObject> {
         if (part instanceof HttpContent content) {
             int before = body.size();
             if (before + content.content().readableBytes() > Answer.MAX_BYTES) {
-                fail(Failure.NO_LINK_PORT);
+                fail(PollFailure.NO_LINK_PORT);
                 return;
             }
             body.writeBytes(ByteBufUtil.getBytes(content.content()));
@@ -237,15 +240,15 @@ final class LinkConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        fail(Failure.CLOSED);
+        fail(PollFailure.CLOSED);
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        fail(cause.getCause() instanceof SSLException ? Failure.TLS : Failure.CLOSED);
+        fail(cause.getCause() instanceof SSLException ? PollFailure.TLS : PollFailure.CLOSED);
     }
 
-    private void fail(Failure failure) {
+    private void fail(PollFailure failure) {
         Listener current = listener;
         close();
         if (current != null) {

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.bridge.internal.imports;
 
-import io.gossipdiscovery.bridge.internal.link.Failure;
+import io.gossipdiscovery.bridge.internal.link.PollFailure;
 import io.gossipdiscovery.model.SiteLink.State;
 
 import java.time.Duration;
@@ -34,7 +34,7 @@ final class LinkState {
 
     private final String home;
     private final String site;
-    private final Map<Failure, Long> failedNanos = new EnumMap<>(Failure.class);
+    private final Map<PollFailure, Long> failedNanos = new EnumMap<>(PollFailure.class);
 
     private State state = State.CONNECTING;
     private long tickNanos;
@@ -84,7 +84,7 @@ final class LinkState {
     }
 
     /** Records a failed poll. Anybody on the way can cause one, so it never changes the state. */
-    void failed(long nowNanos, Failure failure) {
+    void failed(long nowNanos, PollFailure failure) {
         failedNanos.put(failure, nowNanos);
     }
 
@@ -113,7 +113,7 @@ final class LinkState {
         }
         failedNanos.values().removeIf(at -> nowNanos - at > FAILURE_NANOS);
         if (failedNanos.isEmpty()) {
-            return state == State.CONNECTING ? "" : Failure.TIMEOUT.words(site, home);
+            return state == State.CONNECTING ? "" : PollFailure.TIMEOUT.words(site, home);
         }
         return failedNanos.keySet().iterator().next().words(site, home);
     }

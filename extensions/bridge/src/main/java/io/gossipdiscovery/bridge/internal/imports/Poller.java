@@ -1,14 +1,14 @@
 package io.gossipdiscovery.bridge.internal.imports;
 
-import io.gossipdiscovery.bridge.internal.imports.Targets.Target;
+import io.gossipdiscovery.bridge.internal.imports.LinkAddresses.Target;
 import io.gossipdiscovery.bridge.internal.link.Answer;
-import io.gossipdiscovery.bridge.internal.link.Failure;
-import io.gossipdiscovery.bridge.internal.link.Groups;
+import io.gossipdiscovery.bridge.internal.link.InstanceGroups;
 import io.gossipdiscovery.bridge.internal.link.LinkCipher;
 import io.gossipdiscovery.bridge.internal.link.LinkContext;
 import io.gossipdiscovery.bridge.internal.link.LinkCounters.Count;
 import io.gossipdiscovery.bridge.internal.link.LinkKeys;
 import io.gossipdiscovery.bridge.internal.link.Poll;
+import io.gossipdiscovery.bridge.internal.link.PollFailure;
 import io.netty.handler.ssl.SslContext;
 
 import org.jspecify.annotations.Nullable;
@@ -59,9 +59,9 @@ final class Poller {
     /** Gets the results. */
     interface Listener {
         /** Gets a valid answer and all groups. Returns the time to wait before the next poll. */
-        Duration answered(Answer answer, Groups groups, Duration roundTrip);
+        Duration answered(Answer answer, InstanceGroups groups, Duration roundTrip);
 
-        void failed(Failure failure);
+        void failed(PollFailure failure);
     }
 
     private final LinkContext context;
@@ -69,14 +69,14 @@ final class Poller {
     private final List<String> services;
     private final @Nullable SslContext tls;
     private final Listener listener;
-    private final Targets targets;
+    private final LinkAddresses targets;
     private final long session = RANDOM.nextLong();
     private final List<LinkConnection> open = new ArrayList<>();
 
     /** When each address was tried since the last valid answer. */
     private final Map<Target, Long> triedMillis = new HashMap<>();
 
-    private Groups groups = Groups.EMPTY;
+    private InstanceGroups groups = InstanceGroups.EMPTY;
     private long number;
     private long answeredNumber;
     private long roundTripMillis;
@@ -101,7 +101,7 @@ final class Poller {
         this.services = services;
         this.tls = tls;
         this.listener = listener;
-        targets = new Targets(context, keys.link().urls());
+        targets = new LinkAddresses(context, keys.link().urls());
     }
 
     /** Begins the polls, and ends those that make no progress. */
@@ -114,7 +114,7 @@ final class Poller {
 
     /** Forgets the groups, so that the next answer has all of them. */
     void forget() {
-        groups = Groups.EMPTY;
+        groups = InstanceGroups.EMPTY;
     }
 
     void stop() {
@@ -148,7 +148,7 @@ final class Poller {
         List<Target> all = targets.all(System.nanoTime());
         triedMillis.keySet().retainAll(all);
         if (targets.hasUnknownHost()) {
-            listener.failed(Failure.UNKNOWN_HOST);
+            listener.failed(PollFailure.UNKNOWN_HOST);
         }
         if (all.isEmpty()) {
             after(targets.hasUnknownHost() ? RETRY_MILLIS : MIN_GAP_MILLIS, this::pollNextAddress);
@@ -213,10 +213,10 @@ final class Poller {
     private final class Attempt implements LinkConnection.Listener {
         private final LinkConnection connection;
         private final Poll poll;
-        private final Groups base;
+        private final InstanceGroups base;
         private final long startMillis = nowMillis();
 
-        Attempt(LinkConnection connection, Poll poll, Groups base) {
+        Attempt(LinkConnection connection, Poll poll, InstanceGroups base) {
             this.connection = connection;
             this.poll = poll;
             this.base = base;
@@ -232,7 +232,7 @@ final class Poller {
         }
 
         @Override
-        public void failed(Failure failure) {
+        public void failed(PollFailure failure) {
             boolean isNewest = poll.number() == number;
             open.remove(connection);
             connection.close();
@@ -246,7 +246,7 @@ final class Poller {
         @Override
         public void answered(int status, byte[] body, Duration time) {
             if (status != 200 || !LinkCipher.isMessage(body)) {
-                failed(Failure.of(status, body));
+                failed(PollFailure.of(status, body));
                 return;
             }
             try {
@@ -255,23 +255,23 @@ final class Poller {
                     take(answer);
                     accept(answer, time);
                 } else {
-                    failed(Failure.NOT_READY);
+                    failed(PollFailure.NOT_READY);
                 }
-            } catch (Failure.Found e) {
+            } catch (PollFailure.Found e) {
                 context.counters().add(Count.ANSWERS_INVALID);
                 failed(e.failure());
             }
         }
 
-        private Answer read(byte[] body) throws Failure.Found {
+        private Answer read(byte[] body) throws PollFailure.Found {
             try {
                 Answer answer = Answer.read(keys.ciphers().theirAnswers().decrypt(body));
                 if (answer.session() != session || answer.number() != poll.number()) {
-                    throw new Failure.Found(Failure.REPLAYED);
+                    throw new PollFailure.Found(PollFailure.REPLAYED);
                 }
                 return answer;
             } catch (IllegalArgumentException e) {
-                throw new Failure.Found(Failure.DAMAGED);
+                throw new PollFailure.Found(PollFailure.DAMAGED);
             }
         }
 
@@ -287,14 +287,14 @@ final class Poller {
         }
 
         /** Takes the groups. If a short hash has hidden a change, the next answer has all. */
-        private void take(Answer answer) throws Failure.Found {
+        private void take(Answer answer) throws PollFailure.Found {
             try {
                 groups = base.with(answer.groups());
             } catch (IllegalArgumentException e) {
-                throw new Failure.Found(Failure.DAMAGED);
+                throw new PollFailure.Found(PollFailure.DAMAGED);
             }
             if (!groups.hash().equals(answer.hash())) {
-                throw new Failure.Found(Failure.DISAGREES);
+                throw new PollFailure.Found(PollFailure.DISAGREES);
             }
         }
 

@@ -25,14 +25,14 @@ public record Answer(
         boolean isInMinority,
         List<String> notExported,
         List<String> tooLarge,
-        Groups.Hash hash,
-        Map<Integer, Group> groups) {
+        InstanceGroups.Hash hash,
+        Map<Integer, InstanceGroup> groups) {
 
     /** Maximum size of an encrypted answer. The importer closes the connection at a larger one. */
-    public static final int MAX_BYTES = Groups.MAX_BYTES + 64 * 1024;
+    public static final int MAX_BYTES = InstanceGroups.MAX_BYTES + 64 * 1024;
 
     public byte[] write() {
-        Fields out = new Fields().number(session, 8).number(number, 8);
+        MessageFields out = new MessageFields().number(session, 8).number(number, 8);
         out.number(Math.min(waitedMillis, Character.MAX_VALUE), 2).flag(isNew).flag(isInMinority);
         out.texts(notExported).texts(tooLarge);
         hash.write(out);
@@ -43,7 +43,7 @@ public record Answer(
 
     /** Ignores bytes at the end. Throws an {@link IllegalArgumentException} for invalid ones. */
     public static Answer read(byte[] bytes) {
-        return Fields.read(
+        return MessageFields.read(
                 bytes,
                 in ->
                         new Answer(
@@ -52,17 +52,19 @@ public record Answer(
                                 in.getChar(),
                                 in.get() != 0,
                                 in.get() != 0,
-                                Fields.texts(in, Poll.MAX_SERVICES),
-                                Fields.texts(in, Poll.MAX_SERVICES),
-                                Groups.Hash.read(in),
+                                MessageFields.texts(in, Poll.MAX_SERVICES),
+                                MessageFields.texts(in, Poll.MAX_SERVICES),
+                                InstanceGroups.Hash.read(in),
                                 readGroups(in)));
     }
 
-    private static Map<Integer, Group> readGroups(ByteBuffer in) {
-        Map<Integer, Group> groups = new TreeMap<>();
+    private static Map<Integer, InstanceGroup> readGroups(ByteBuffer in) {
+        Map<Integer, InstanceGroup> groups = new TreeMap<>();
         for (int left = Byte.toUnsignedInt(in.get()); left > 0; left--) {
             int index = Byte.toUnsignedInt(in.get());
-            Fields.check(index < Groups.COUNT && groups.put(index, Group.read(in)) == null);
+            MessageFields.check(
+                    index < InstanceGroups.COUNT
+                            && groups.put(index, InstanceGroup.read(in)) == null);
         }
         return groups;
     }

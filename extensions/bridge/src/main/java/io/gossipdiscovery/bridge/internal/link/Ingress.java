@@ -1,8 +1,8 @@
 package io.gossipdiscovery.bridge.internal.link;
 
 import io.gossipdiscovery.bridge.BridgeSettingException;
-import io.gossipdiscovery.bridge.internal.registry.Field;
-import io.gossipdiscovery.bridge.internal.registry.Registration;
+import io.gossipdiscovery.bridge.internal.registry.EurekaField;
+import io.gossipdiscovery.bridge.internal.registry.EurekaRegistration;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.model.Instance;
 
@@ -107,7 +107,7 @@ public final class Ingress {
                         instance.host(),
                         entry.node().address().host(),
                         instance.metadata().getOrDefault(Instance.MANAGEMENT_ADDRESS, ""),
-                        Registration.unpack(instance).get(Field.IP))
+                        EurekaRegistration.unpack(instance).get(EurekaField.IP))
                 .filter(it -> !it.isEmpty());
     }
 }

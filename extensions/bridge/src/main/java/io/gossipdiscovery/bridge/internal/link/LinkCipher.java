@@ -93,12 +93,12 @@ public final class LinkCipher {
     }
 
     /** Throws unless the bytes can be a message of this version. */
-    public static void checkHead(byte[] message) throws Failure.Found {
+    public static void checkHead(byte[] message) throws PollFailure.Found {
         if (message.length < HEAD_BYTES + TAG_BYTES) {
-            throw new Failure.Found(Failure.DAMAGED);
+            throw new PollFailure.Found(PollFailure.DAMAGED);
         }
         if (message[0] != VERSION) {
-            throw new Failure.Found(Failure.OTHER_VERSION);
+            throw new PollFailure.Found(PollFailure.OTHER_VERSION);
         }
     }
 
@@ -107,22 +107,23 @@ public final class LinkCipher {
         return bytes.length > 0 && bytes[0] > 0 && bytes[0] < '\t';
     }
 
-    public byte[] decrypt(byte[] message) throws Failure.Found {
+    public byte[] decrypt(byte[] message) throws PollFailure.Found {
         checkHead(message);
-        Failure failure = knowsSecretOf(message) ? Failure.OTHER_NAMES : Failure.OTHER_KEY;
+        PollFailure failure =
+                knowsSecretOf(message) ? PollFailure.OTHER_NAMES : PollFailure.OTHER_KEY;
         for (Key key : keys) {
             if (key.useId == ByteBuffer.wrap(message).getInt(1 + Integer.BYTES)) {
                 try {
                     return cipher(Cipher.DECRYPT_MODE, key, message)
                             .doFinal(message, HEAD_BYTES, message.length - HEAD_BYTES);
                 } catch (AEADBadTagException e) {
-                    failure = Failure.DAMAGED;
+                    failure = PollFailure.DAMAGED;
                 } catch (GeneralSecurityException e) {
                     throw new IllegalStateException("Every JDK has AES-GCM", e);
                 }
             }
         }
-        throw new Failure.Found(failure);
+        throw new PollFailure.Found(failure);
     }
 
     private static Cipher cipher(int mode, Key key, byte[] message)

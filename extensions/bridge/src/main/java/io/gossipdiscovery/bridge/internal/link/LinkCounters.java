@@ -1,6 +1,6 @@
 package io.gossipdiscovery.bridge.internal.link;
 
-import io.gossipdiscovery.bridge.internal.runtime.Counters;
+import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
 
 import java.util.Collections;
 import java.util.Locale;
@@ -29,14 +29,14 @@ public final class LinkCounters {
     }
 
     private final AtomicLongArray counts = new AtomicLongArray(Count.values().length);
-    private final Counters http = new Counters();
+    private final BridgeCounters http = new BridgeCounters();
 
     public void add(Count count) {
         counts.incrementAndGet(count.ordinal());
     }
 
     /** Returns the counters of the HTTP server. */
-    public Counters http() {
+    public BridgeCounters http() {
         return http;
     }
 

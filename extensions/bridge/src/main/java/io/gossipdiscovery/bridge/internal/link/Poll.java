@@ -11,7 +11,7 @@ import java.util.List;
  * @param number grows with each poll of the session
  * @param mayWait whether the exporter waits for a change if both sides agree
  * @param services the wanted names in lower case, the most important first
- * @param hash the {@linkplain Groups#hash hash} of all that the importer has
+ * @param hash the {@linkplain InstanceGroups#hash hash} of all that the importer has
  * @param groupHashes one short hash for each group
  */
 public record Poll(
@@ -21,7 +21,7 @@ public record Poll(
         long number,
         boolean mayWait,
         List<String> services,
-        Groups.Hash hash,
+        InstanceGroups.Hash hash,
         List<Integer> groupHashes) {
 
     /** Maximum number of wanted services. With the longest names, a poll has less than 64 kB. */
@@ -31,7 +31,7 @@ public record Poll(
     public static final Duration WAIT = Duration.ofSeconds(1);
 
     public byte[] write() {
-        Fields out = new Fields().text(importer).text(exporter);
+        MessageFields out = new MessageFields().text(importer).text(exporter);
         out.number(session, 8).number(number, 8).flag(mayWait).texts(services);
         hash.write(out);
         groupHashes.forEach(it -> out.number(it, 4));
@@ -40,21 +40,21 @@ public record Poll(
 
     /** Ignores bytes at the end. Throws an {@link IllegalArgumentException} for invalid ones. */
     public static Poll read(byte[] bytes) {
-        return Fields.read(
+        return MessageFields.read(
                 bytes,
                 in -> {
                     List<Integer> hashes = new ArrayList<>();
                     Poll poll =
                             new Poll(
-                                    Fields.text(in),
-                                    Fields.text(in),
+                                    MessageFields.text(in),
+                                    MessageFields.text(in),
                                     in.getLong(),
                                     in.getLong(),
                                     in.get() != 0,
-                                    Fields.texts(in, MAX_SERVICES),
-                                    Groups.Hash.read(in),
+                                    MessageFields.texts(in, MAX_SERVICES),
+                                    InstanceGroups.Hash.read(in),
                                     hashes);
-                    while (hashes.size() < Groups.COUNT) {
+                    while (hashes.size() < InstanceGroups.COUNT) {
                         hashes.add(in.getInt());
                     }
                     return poll;

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.bridge.internal.link;
 
 import io.gossipdiscovery.bridge.BridgeSettingException;
-import io.gossipdiscovery.bridge.internal.runtime.Ports;
+import io.gossipdiscovery.bridge.internal.runtime.ServerPorts;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.model.SiteLink;
@@ -78,7 +78,7 @@ public record SiteSettings(
         SiteSettings settings =
                 new SiteSettings(
                         siteName(site, "name"),
-                        text(site, "listen").map(it -> Ports.parse("listen", it, 7950)),
+                        text(site, "listen").map(it -> ServerPorts.parse("listen", it, 7950)),
                         text(site, "address"),
                         links.stream().map(SiteSettings::link).toList());
         settings.check();

@@ -33,14 +33,15 @@ public final class Lease {
     /** When the client was last seen as a member of the cluster, or null if it is none. */
     private @Nullable Long memberSeconds;
 
-    Lease(Registration registration, Instance packed) {
+    Lease(EurekaRegistration registration, Instance packed) {
         this.packed = packed;
-        ip = registration.get(Field.IP);
+        ip = registration.get(EurekaField.IP);
         durationSeconds = duration(registration);
     }
 
-    private static long duration(Registration registration) {
-        return Math.max(1, Math.min(Integer.MAX_VALUE, registration.number(Field.LEASE_SECONDS)));
+    private static long duration(EurekaRegistration registration) {
+        return Math.max(
+                1, Math.min(Integer.MAX_VALUE, registration.number(EurekaField.LEASE_SECONDS)));
     }
 
     /** Returns the instance as the node holds it. */
@@ -48,7 +49,7 @@ public final class Lease {
         return packed;
     }
 
-    void update(Registration registration, Instance next) {
+    void update(EurekaRegistration registration, Instance next) {
         if (!gossipId(next).equals(gossipId(packed))) {
             memberSeconds = null; // another process
         }
@@ -87,7 +88,7 @@ public final class Lease {
     }
 
     /** Returns whether a member's own instance of the same service takes the client's place. */
-    boolean isTwinOf(Instance own) {
+    boolean isSameAs(Instance own) {
         boolean isSameHost = own.host().equalsIgnoreCase(packed.host()) || own.host().equals(ip);
         return own.id().equals(packed.id())
                 || isSameHost && own.port() == packed.port() && own.port() != 0
@@ -110,6 +111,6 @@ public final class Lease {
     boolean hasAddressOf(Instance other) {
         return other.port() == packed.port()
                 && other.host().equalsIgnoreCase(packed.host())
-                && Registration.unpack(other).get(Field.IP).equals(ip);
+                && EurekaRegistration.unpack(other).get(EurekaField.IP).equals(ip);
     }
 }

@@ -48,7 +48,7 @@ public final class Prober {
     private static final long[] SERIES_MILLIS = {0, 50, 150};
 
     private final EventLoop loop;
-    private final Names names;
+    private final HostNameCache names;
     private final ServicePatterns notProbed;
     private final Bootstrap bootstrap;
     private final Registry registry;
@@ -79,7 +79,7 @@ public final class Prober {
     private static final class Silent extends ChannelInboundHandlerAdapter {}
 
     /** Creates a prober, and the registry whose leases it probes. */
-    public Prober(BridgeContext context, Names names) {
+    public Prober(BridgeContext context, HostNameCache names) {
         this.names = names;
         loop = context.loop();
         notProbed = new ServicePatterns(context.config().noProbe());
@@ -187,7 +187,7 @@ public final class Prober {
 
     private void probe(Target target) {
         InetAddress named = names.address(target.lease.instance().host());
-        InetAddress address = named != null ? named : Names.literal(target.lease.ip);
+        InetAddress address = named != null ? named : HostNameCache.literal(target.lease.ip);
         if (address == null) {
             scheduleNext(target);
             return;

@@ -2,8 +2,8 @@ package io.gossipdiscovery.bridge.internal.registry;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.http.Refusal;
-import io.gossipdiscovery.bridge.internal.runtime.Counters;
-import io.gossipdiscovery.bridge.internal.runtime.Counters.Count;
+import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
+import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters.Count;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
@@ -39,8 +39,8 @@ public final class Registry {
     private static final Logger log = BackgroundLog.getLogger(Registry.class);
 
     private final GossipDiscovery node;
-    private final Cluster cluster;
-    private final Counters counters;
+    private final ClusterRegistrations cluster;
+    private final BridgeCounters counters;
     private final Consumer<Lease> onNewLease;
     private final LeaseClock clock;
     private final Map<Instance.Key, Lease> leases = new HashMap<>();
@@ -51,11 +51,14 @@ public final class Registry {
     private PortState.Machines machines = new PortState.Machines(0, 0);
 
     public Registry(
-            GossipDiscovery node, Counters counters, Consumer<Lease> onNewLease, long nowNanos) {
+            GossipDiscovery node,
+            BridgeCounters counters,
+            Consumer<Lease> onNewLease,
+            long nowNanos) {
         this.node = node;
         this.counters = counters;
         this.onNewLease = onNewLease;
-        cluster = new Cluster(node);
+        cluster = new ClusterRegistrations(node);
         clock = new LeaseClock(nowNanos);
     }
 
@@ -65,9 +68,9 @@ public final class Registry {
      *
      * @throws IllegalArgumentException if the registration is too large, or its host is not allowed
      */
-    public Lease register(Registration sent) {
-        Registration next = checked(sent);
-        Registration earlier = find(next.key());
+    public Lease register(EurekaRegistration sent) {
+        EurekaRegistration next = checked(sent);
+        EurekaRegistration earlier = find(next.key());
         if (earlier == null && cluster.isFull()) {
             throw full("one bridge could not take over more clients than all have together");
         }
@@ -88,16 +91,16 @@ public final class Registry {
     /**
      * Renews a lease, also of an instance that only another bridge holds.
      *
-     * @param dirty the client's {@link Field#DIRTY}, or 0
+     * @param dirty the client's {@link EurekaField#DIRTY}, or 0
      * @return null if the client must register again
      */
     public @Nullable Lease renew(Instance.Key key, long dirty) {
-        Registration known = find(key);
+        EurekaRegistration known = find(key);
         if (known == null || known.isOutdated(dirty)) {
             return null;
         }
         Instance theirs = cluster.heldByOthers(key); // may differ after a partition
-        if (theirs != null && Registration.unpack(theirs).isOutdated(dirty)) {
+        if (theirs != null && EurekaRegistration.unpack(theirs).isOutdated(dirty)) {
             return null;
         }
         Lease lease = leases.containsKey(key) ? leases.get(key) : put(known);
@@ -111,7 +114,7 @@ public final class Registry {
      *
      * @throws IllegalArgumentException if the registration is too large, or its host is not allowed
      */
-    public void change(Registration changed) {
+    public void change(EurekaRegistration changed) {
         put(checked(changed));
     }
 
@@ -132,10 +135,13 @@ public final class Registry {
      *     has ended here does not come back: the server may list it for a long time
      * @throws IllegalArgumentException if the registration is too large, or its host is not allowed
      */
-    public void copy(Registration sent, @Nullable Instance before) {
-        Registration listed = checked(sent);
-        Registration known = find(listed.key());
-        long ahead = known == null ? 1 : listed.number(Field.DIRTY) - known.number(Field.DIRTY);
+    public void copy(EurekaRegistration sent, @Nullable Instance before) {
+        EurekaRegistration listed = checked(sent);
+        EurekaRegistration known = find(listed.key());
+        long ahead =
+                known == null
+                        ? 1
+                        : listed.number(EurekaField.DIRTY) - known.number(EurekaField.DIRTY);
         boolean isNews = before == null ? ahead > 0 : ahead >= 0 && !sent.pack().equals(before);
         Lease old = leases.get(listed.key());
         boolean isOnlyCopied = old == null || old.isOnlyCopied;
@@ -161,7 +167,7 @@ public final class Registry {
     }
 
     /** Returns what a client has registered at any bridge, also if this one does not list it. */
-    public @Nullable Registration find(Instance.Key key) {
+    public @Nullable EurekaRegistration find(Instance.Key key) {
         Lease lease = leases.get(key);
         Instance known =
                 lease != null && isCurrent(lease) ? lease.instance() : cluster.heldByOthers(key);
@@ -169,13 +175,13 @@ public final class Registry {
     }
 
     /** Returns the registration of a client that is listed as a member instead. */
-    public @Nullable Registration findMember(Instance.Key key) {
+    public @Nullable EurekaRegistration findMember(Instance.Key key) {
         return leases.containsKey(key) && leases.get(key).isMember() ? find(key) : null;
     }
 
     /** Takes over the clients of bridges that have ended, and hides those that are members. */
     public void catalogChanged() {
-        for (CatalogEntry entry : Cluster.clients(node.catalog())) {
+        for (CatalogEntry entry : ClusterRegistrations.clients(node.catalog())) {
             Instance theirs = entry.instance();
             if (entry.isOrphan()) {
                 Lease lease = leases.get(theirs.key());
@@ -187,7 +193,7 @@ public final class Registry {
             }
         }
         for (Lease lease : List.copyOf(leases.values())) {
-            if (cluster.hasTwin(lease) && isCurrent(lease)) {
+            if (cluster.isAlsoMember(lease) && isCurrent(lease)) {
                 lease.seenAsMember(clock.seconds());
                 apply(lease);
             }
@@ -206,7 +212,7 @@ public final class Registry {
             if (hasHolderEnded) {
                 lease.extend(clock.seconds()); // its heartbeats may have gone there
             }
-            if (lease.isMember() && cluster.hasTwin(lease)) {
+            if (lease.isMember() && cluster.isAlsoMember(lease)) {
                 lease.seenAsMember(clock.seconds());
             }
             if (lease.isExpired(clock.seconds())) {
@@ -248,12 +254,12 @@ public final class Registry {
     }
 
     /** Applies the node's rule for hosts to what a client has sent. */
-    private Registration checked(Registration sent) {
+    private EurekaRegistration checked(EurekaRegistration sent) {
         Optional<String> problem = Instances.hostProblem(sent.instance(), node.self().address());
         if (problem.isPresent()) {
             throw new IllegalArgumentException(problem.get());
         }
-        Registration allowed = sent.withAllowedAddresses(node.self().address());
+        EurekaRegistration allowed = sent.withAllowedAddresses(node.self().address());
         if (!allowed.equals(sent) && counters.add(Count.EUREKA_REWRITTEN) == 1) {
             log.warn(
                     "{} has registered an IP address or a URL that is invalid, or is a loopback, link-local or multicast address. The bridge lists its host {} instead. Further cases are only counted",
@@ -264,16 +270,16 @@ public final class Registry {
     }
 
     /** Reads a registration from the catalog, where any member could have put it. */
-    private Registration unpack(Instance packed) {
-        return Registration.unpack(packed).withAllowedAddresses(node.self().address());
+    private EurekaRegistration unpack(Instance packed) {
+        return EurekaRegistration.unpack(packed).withAllowedAddresses(node.self().address());
     }
 
-    private Lease put(Registration registration) {
+    private Lease put(EurekaRegistration registration) {
         return put(registration, registration.pack());
     }
 
     /** Stores a registration. Keeps the lease and its probes if the address is the same. */
-    private Lease put(Registration registration, Instance packed) {
+    private Lease put(EurekaRegistration registration, Instance packed) {
         Lease old = leases.get(packed.key());
         if (old != null && old.hasAddressOf(packed)) {
             if (old.isListed) {
@@ -287,7 +293,7 @@ public final class Registry {
         }
         Lease lease = new Lease(registration, packed);
         lease.extend(clock.seconds());
-        if (cluster.hasTwin(lease) || cluster.wasMember(lease)) {
+        if (cluster.isAlsoMember(lease) || cluster.wasMember(lease)) {
             lease.seenAsMember(clock.seconds());
             node.held().withdraw(packed.key()); // of an earlier process with this id
         }
@@ -300,7 +306,7 @@ public final class Registry {
 
     private void heard(Lease lease) {
         lease.renew(clock.seconds());
-        if (cluster.hasTwin(lease)) {
+        if (cluster.isAlsoMember(lease)) {
             lease.seenAsMember(clock.seconds());
         }
         apply(lease);
@@ -390,9 +396,9 @@ public final class Registry {
     /** Announces a registration again if an older one, at a slow bridge, has taken its place. */
     private void keepIfNewer(Lease lease, @Nullable Instance theirs) {
         if (theirs != null && lease.isListed && !theirs.equals(lease.instance())) {
-            Registration ours = Registration.unpack(lease.instance());
-            if (ours.isNewerThan(Registration.unpack(theirs))) {
-                ifPossible(() -> put(ours.after(Registration.unpack(theirs))));
+            EurekaRegistration ours = EurekaRegistration.unpack(lease.instance());
+            if (ours.isNewerThan(EurekaRegistration.unpack(theirs))) {
+                ifPossible(() -> put(ours.after(EurekaRegistration.unpack(theirs))));
             }
         }
     }

@@ -10,4 +10,4 @@ import io.netty.channel.EventLoop;
  * @param loop runs all handlers, timers and watchers, so their state needs no lock. Must not block
  */
 public record BridgeContext(
-        GossipDiscovery node, BridgeConfig config, EventLoop loop, Counters counters) {}
+        GossipDiscovery node, BridgeConfig config, EventLoop loop, BridgeCounters counters) {}

@@ -14,7 +14,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.gossipdiscovery.bridge.Api;
 import io.gossipdiscovery.bridge.Bridge;
 import io.gossipdiscovery.bridge.BridgeConfig;
-import io.gossipdiscovery.bridge.internal.registry.Cluster;
+import io.gossipdiscovery.bridge.internal.registry.ClusterRegistrations;
 import io.gossipdiscovery.bridge.internal.runtime.ServedNode;
 import io.gossipdiscovery.bridge.internal.runtime.TwoSites;
 
@@ -124,7 +124,7 @@ class EurekaSitesTest {
                         send(bridge, "POST apps/A--B", body(spring("a--b", "a", "127.0.0.4", 80)))
                                 .status())
                 .isEqualTo(204);
-        assertThat(Cluster.clients(served.node.catalog()))
+        assertThat(ClusterRegistrations.clients(served.node.catalog()))
                 .noneMatch(it -> it.instance().service().endsWith("--us"));
     }
 

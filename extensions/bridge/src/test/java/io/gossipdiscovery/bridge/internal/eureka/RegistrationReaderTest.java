@@ -7,8 +7,8 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.bridge.internal.registry.EurekaRegistration;
 import io.gossipdiscovery.bridge.internal.registry.Nodes;
-import io.gossipdiscovery.bridge.internal.registry.Registration;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 
@@ -31,7 +31,7 @@ class RegistrationReaderTest {
     }
 
     private static JsonObject write(Instance packed) {
-        byte[] body = new Documents(true, false).instance(Registration.unpack(packed)).body();
+        byte[] body = new Documents(true, false).instance(EurekaRegistration.unpack(packed)).body();
         return JsonParser.parseString(new String(body, StandardCharsets.UTF_8))
                 .getAsJsonObject()
                 .getAsJsonObject("instance");
@@ -91,7 +91,9 @@ class RegistrationReaderTest {
     void aForgedMarkDoesNotBreakTheList() {
         String mark = "port=x lease=99999999999 dc=Amazon aws=[{ override=DRAINING = t";
         JsonObject read =
-                write(Instance.of("a", "b", "c", 1).withMetadata(Map.of(Registration.MARK, mark)));
+                write(
+                        Instance.of("a", "b", "c", 1)
+                                .withMetadata(Map.of(EurekaRegistration.MARK, mark)));
         assertThat(read.get("overriddenStatus").getAsString()).isEqualTo("UNKNOWN");
         assertThat(read.get("metadata")).hasToString("{}");
     }

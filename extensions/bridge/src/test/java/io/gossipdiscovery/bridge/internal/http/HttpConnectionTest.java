@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.gossipdiscovery.bridge.internal.access.Tokens;
-import io.gossipdiscovery.bridge.internal.runtime.Counters;
+import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
@@ -34,7 +34,7 @@ class HttpConnectionTest {
     private static final String READER = "reader-0123456789";
     private static final String WRITER = "writer-0123456789";
 
-    private final Counters counters = new Counters();
+    private final BridgeCounters counters = new BridgeCounters();
     private final List<Request> handled = new ArrayList<>();
     private final CompletableFuture<Response> later = new CompletableFuture<>();
     private final Connections connections =
@@ -46,7 +46,7 @@ class HttpConnectionTest {
                             Duration.ofSeconds(10),
                             Duration.ofSeconds(30),
                             Duration.ofMinutes(5)));
-    private Gate gate = Gate.THIS_MACHINE;
+    private AccessCheck gate = AccessCheck.THIS_MACHINE;
 
     @Test
     void aConnectionCarriesOneRequestAfterTheOther() {
@@ -92,7 +92,7 @@ class HttpConnectionTest {
 
     @Test
     void anOpenPortAcceptsAnyHostButNoWebPage() {
-        gate = Gate.OPEN;
+        gate = AccessCheck.OPEN;
 
         assertThat(send(connect(), "GET /a HTTP/1.1\r\nHost: eureka\r\n\r\n"))
                 .startsWith("HTTP/1.1 200");
@@ -106,7 +106,7 @@ class HttpConnectionTest {
                 Files.writeString(
                         folder.resolve("tokens"),
                         READER + " read\n" + WRITER + " register orders, stock-*");
-        gate = Gate.of(new Tokens(file));
+        gate = AccessCheck.of(new Tokens(file));
         String basic =
                 Base64.getEncoder().encodeToString(("anybody:" + WRITER).getBytes(ISO_8859_1));
         EmbeddedChannel client = connect();
@@ -178,7 +178,7 @@ class HttpConnectionTest {
 
     @Test
     void atThePortOfLinksOnlyAnAcceptedPostEndsBeingAStranger() {
-        gate = Gate.KEY_IN_BODY;
+        gate = AccessCheck.KEY_IN_BODY;
         EmbeddedChannel client = connect();
         send(client, "POST /a HTTP/1.1\r\n\r\n");
 

@@ -3,12 +3,12 @@ package io.gossipdiscovery.bridge.internal.imports;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.bridge.internal.link.Groups;
+import io.gossipdiscovery.bridge.internal.link.InstanceGroups;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings.LinkSettings;
-import io.gossipdiscovery.bridge.internal.registry.Field;
-import io.gossipdiscovery.bridge.internal.registry.Registration;
+import io.gossipdiscovery.bridge.internal.registry.EurekaField;
+import io.gossipdiscovery.bridge.internal.registry.EurekaRegistration;
 import io.gossipdiscovery.bridge.internal.registry.Registry;
-import io.gossipdiscovery.bridge.internal.runtime.Counters;
+import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
 import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.config.SecurityMode;
 import io.gossipdiscovery.internal.swim.membership.ReceivedMetadata;
@@ -37,8 +37,12 @@ import java.util.UUID;
  * gossip. The node only advertises its address, and nothing connects to the generated hosts.
  */
 class EntrancesTest {
-    private static final List<Field> URLS =
-            List.of(Field.HOME_URL, Field.HEALTH_URL, Field.STATUS_URL, Field.SECURE_HEALTH_URL);
+    private static final List<EurekaField> URLS =
+            List.of(
+                    EurekaField.HOME_URL,
+                    EurekaField.HEALTH_URL,
+                    EurekaField.STATUS_URL,
+                    EurekaField.SECURE_HEALTH_URL);
     private static final String GOOD_HOST = "192.0.2.99";
 
     @ParameterizedTest(name = "node at {0}, seed {1}")
@@ -115,7 +119,7 @@ class EntrancesTest {
             assertThat(succeeds(() -> node.held().hold(it, Holding.ELSEWHERE)))
                     .as("hold %s", it)
                     .isEqualTo(isAllowed);
-            assertThat(succeeds(() -> registry(node).register(Registration.unpack(it))))
+            assertThat(succeeds(() -> registry(node).register(EurekaRegistration.unpack(it))))
                     .as("bridge %s", it)
                     .isEqualTo(isAllowed);
         }
@@ -124,28 +128,32 @@ class EntrancesTest {
                         "us", Path.of("key"), List.of(), List.of(), List.of("orders"), List.of());
         ImportCheck.Result imported =
                 new ImportCheck(link, node.self().address())
-                        .check(Groups.of(List.of(new Groups.Entry(instance))), Set.of());
+                        .check(
+                                InstanceGroups.of(List.of(new InstanceGroups.Entry(instance))),
+                                Set.of());
         assertThat(imported.services().get("orders"))
                 .as("link %s", host)
                 .hasSize(isAllowed ? 1 : 0);
     }
 
     private static void checkInEurekasFields(GossipDiscovery node, String host, boolean isAllowed) {
-        Registration usual = Registration.unpack(Instance.of("cart", "1", GOOD_HOST, 80));
+        EurekaRegistration usual =
+                EurekaRegistration.unpack(Instance.of("cart", "1", GOOD_HOST, 80));
         String url = "https://user@" + (host.contains(":") ? "[" + host + "]" : host) + "/x";
-        Registration sent = usual.with(Field.IP, host);
-        for (Field field : URLS) {
+        EurekaRegistration sent = usual.with(EurekaField.IP, host);
+        for (EurekaField field : URLS) {
             sent = sent.with(field, url);
         }
 
         registry(node).register(sent);
 
-        Registration listed = Registration.unpack(node.held().get(sent.key()).orElseThrow());
+        EurekaRegistration listed =
+                EurekaRegistration.unpack(node.held().get(sent.key()).orElseThrow());
         assertThat(listed).as("ipAddr and URLs with %s", host).isEqualTo(isAllowed ? sent : usual);
     }
 
     private static Registry registry(GossipDiscovery node) {
-        return new Registry(node, new Counters(), lease -> {}, 0);
+        return new Registry(node, new BridgeCounters(), lease -> {}, 0);
     }
 
     private static boolean succeeds(Runnable entrance) {

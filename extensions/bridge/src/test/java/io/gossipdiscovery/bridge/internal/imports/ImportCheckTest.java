@@ -2,7 +2,7 @@ package io.gossipdiscovery.bridge.internal.imports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.bridge.internal.link.Groups;
+import io.gossipdiscovery.bridge.internal.link.InstanceGroups;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings.LinkSettings;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
@@ -31,7 +31,7 @@ class ImportCheckTest {
                         "us", Path.of("key"), List.of(), List.of(), List.of("orders"), List.of());
         return new ImportCheck(link, Address.parse("10.0.0.2:7946"))
                 .check(
-                        Groups.of(List.of(new Groups.Entry(sent))),
+                        InstanceGroups.of(List.of(new InstanceGroups.Entry(sent))),
                         Set.copyOf(LocalAddresses.of(LOCAL)));
     }
 

@@ -2,7 +2,7 @@ package io.gossipdiscovery.bridge.internal.imports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.bridge.internal.link.Failure;
+import io.gossipdiscovery.bridge.internal.link.PollFailure;
 import io.gossipdiscovery.model.SiteLink.State;
 
 import org.junit.jupiter.api.Test;
@@ -61,7 +61,7 @@ class LinkStateTest {
     @Test
     void failuresOfOneAddressAreNoProblemWhileAnotherAnswers() {
         answer(80, "");
-        link.failed(now, Failure.REFUSED);
+        link.failed(now, PollFailure.REFUSED);
         pass(1000);
 
         assertThat(link.state()).isEqualTo(State.LINKED);
@@ -70,9 +70,9 @@ class LinkStateTest {
 
     @Test
     void addressesThatFailInDifferentWaysGiveOneProblem() {
-        link.failed(now, Failure.OTHER_KEY);
+        link.failed(now, PollFailure.OTHER_KEY);
         for (int i = 0; i < 100; i++) {
-            link.failed(now, i % 2 == 0 ? Failure.REFUSED : Failure.OTHER_KEY);
+            link.failed(now, i % 2 == 0 ? PollFailure.REFUSED : PollFailure.OTHER_KEY);
             pass(500);
             assertThat(link.problem()).startsWith("us uses another key");
         }

@@ -37,7 +37,7 @@ class LinkKeysTest {
                         List.of()));
     }
 
-    private static void assertLinked(LinkKeys from, LinkKeys to) throws Failure.Found {
+    private static void assertLinked(LinkKeys from, LinkKeys to) throws PollFailure.Found {
         byte[] poll = from.ciphers().ownPolls().encrypt(CONTENT);
         byte[] answer = to.ciphers().ownAnswers().encrypt(CONTENT);
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.bridge.internal.runtime.Counters;
+import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -19,13 +19,15 @@ import java.util.Map;
 /** Two descriptions of one instance meet. */
 class ConflictsTest {
     private static final Instance ONE = Instance.of("orders", "one", "10.0.0.7", 8080);
-    private static final Registration OLD =
-            Registration.unpack(ONE.withStatus(InstanceStatus.STARTING)).with(Field.DIRTY, "100");
-    private static final Registration NEW = Registration.unpack(ONE).with(Field.DIRTY, "200");
+    private static final EurekaRegistration OLD =
+            EurekaRegistration.unpack(ONE.withStatus(InstanceStatus.STARTING))
+                    .with(EurekaField.DIRTY, "100");
+    private static final EurekaRegistration NEW =
+            EurekaRegistration.unpack(ONE).with(EurekaField.DIRTY, "200");
 
     private final Nodes nodes = new Nodes();
     private final GossipDiscovery node = nodes.start();
-    private final Registry registry = new Registry(node, new Counters(), lease -> {}, 0);
+    private final Registry registry = new Registry(node, new BridgeCounters(), lease -> {}, 0);
 
     @AfterEach
     void close() {
@@ -73,10 +75,10 @@ class ConflictsTest {
                         .withMetadata(Map.of("team", "a", "zone", "b", "jmx.port", "1"));
 
         assertThat(
-                        TwinWarnings.lost(
-                                Registration.unpack(client).with(Field.VIP, "v1"),
+                        DoubleRegistrationWarnings.lost(
+                                EurekaRegistration.unpack(client).with(EurekaField.VIP, "v1"),
                                 ONE.withMetadata(Map.of("zone", "b"))))
                 .containsExactly("the VIP v1", "the metadata team", "the status OUT_OF_SERVICE");
-        assertThat(TwinWarnings.lost(NEW, ONE)).isEmpty();
+        assertThat(DoubleRegistrationWarnings.lost(NEW, ONE)).isEmpty();
     }
 }

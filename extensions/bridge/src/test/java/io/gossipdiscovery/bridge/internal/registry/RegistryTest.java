@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.http.Refusal;
-import io.gossipdiscovery.bridge.internal.runtime.Counters;
+import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
@@ -28,7 +28,7 @@ import java.util.Map;
 
 /** The rules of leases, with real nodes and with the time and the probes as arguments. */
 class RegistryTest {
-    private static final Registration ONE = client("one", 8080);
+    private static final EurekaRegistration ONE = client("one", 8080);
     private static final Instance.Key KEY = ONE.key();
 
     private final Nodes nodes = new Nodes();
@@ -37,7 +37,7 @@ class RegistryTest {
     /** The registry of one bridge. */
     private final class Side {
         final GossipDiscovery node = nodes.start();
-        final Registry registry = new Registry(node, new Counters(), lease -> {}, 0);
+        final Registry registry = new Registry(node, new BridgeCounters(), lease -> {}, 0);
         long nanos;
 
         void pass(int seconds) {
@@ -50,7 +50,7 @@ class RegistryTest {
             return node.held().all().stream().map(Instance::id).toList();
         }
 
-        void awaitListed(Registration registration) {
+        void awaitListed(EurekaRegistration registration) {
             await().until(
                             () -> Nodes.instances(node, "orders"),
                             List.of(registration.pack())::equals);
@@ -73,14 +73,15 @@ class RegistryTest {
         }
     }
 
-    private static Registration client(String id, int port) {
-        return Registration.unpack(Instance.of("orders", id, "shop.example", port))
-                .with(Field.IP, "10.0.0.7")
-                .with(Field.DIRTY, "100");
+    private static EurekaRegistration client(String id, int port) {
+        return EurekaRegistration.unpack(Instance.of("orders", id, "shop.example", port))
+                .with(EurekaField.IP, "10.0.0.7")
+                .with(EurekaField.DIRTY, "100");
     }
 
-    private static Registration withGossipId(String id) {
-        return new Registration(ONE.instance().withMetadata(Map.of("gossip-id", id)), ONE.fields());
+    private static EurekaRegistration withGossipId(String id) {
+        return new EurekaRegistration(
+                ONE.instance().withMetadata(Map.of("gossip-id", id)), ONE.fields());
     }
 
     /** Returns a second bridge, after the first one has registered a client. */
@@ -98,7 +99,7 @@ class RegistryTest {
 
     @Test
     void aLeaseEndsAfterItsDurationWithoutAHeartbeat() {
-        a.registry.register(ONE.with(Field.LEASE_SECONDS, "10"));
+        a.registry.register(ONE.with(EurekaField.LEASE_SECONDS, "10"));
         a.pass(10);
         assertThat(a.registry.renew(KEY, 100)).isNotNull();
         a.pass(10);
@@ -126,7 +127,7 @@ class RegistryTest {
         a.registry.register(ONE);
         assertThat(a.registry.renew(KEY, 99)).isNotNull();
         assertThat(a.registry.renew(KEY, 101)).isNull();
-        a.registry.register(ONE.with(Field.DIRTY, "0"));
+        a.registry.register(ONE.with(EurekaField.DIRTY, "0"));
         assertThat(a.registry.renew(KEY, 101)).as("it has registered without a time").isNotNull();
     }
 
@@ -143,7 +144,7 @@ class RegistryTest {
 
     @Test
     void aBridgeTakesOverOnlyTheClientsOfEurekaAndGivesThemTime() {
-        a.registry.register(ONE.with(Field.LEASE_SECONDS, "5"));
+        a.registry.register(ONE.with(EurekaField.LEASE_SECONDS, "5"));
         a.node.held().hold(Instance.of("orders", "other", "10.0.0.8", 80), Holding.ELSEWHERE);
         Side b = new Side();
         awaitIds(b.node, "orders", "one", "other");
@@ -181,7 +182,7 @@ class RegistryTest {
     @Test
     void anOverrideSurvivesRegistrationsAndAChangeOfBridge() {
         Side b = second();
-        Registration out = ONE.withStatus(OUT_OF_SERVICE, OUT_OF_SERVICE);
+        EurekaRegistration out = ONE.withStatus(OUT_OF_SERVICE, OUT_OF_SERVICE);
         b.registry.change(out);
         await().until(a::held, List::isEmpty);
         a.registry.renew(KEY, 100);
@@ -196,7 +197,7 @@ class RegistryTest {
     @Test
     void afterAPartitionTheClientsNextHeartbeatMendsAStaleCopy() {
         Side b = second();
-        Registration latest = ONE.with(Field.DIRTY, "200");
+        EurekaRegistration latest = ONE.with(EurekaField.DIRTY, "200");
         b.registry.register(latest);
         a.awaitListed(latest);
         a.node.held().hold(ONE.pack(), Holding.ELSEWHERE); // the stale side has the higher claim
@@ -225,7 +226,7 @@ class RegistryTest {
         List<Lease> leases =
                 List.of(
                         a.registry.register(ONE),
-                        a.registry.register(client("two", 8080).with(Field.IP, "10.0.0.8")));
+                        a.registry.register(client("two", 8080).with(EurekaField.IP, "10.0.0.8")));
         for (var result : List.of(ACCEPTED, NO_REPLY, NO_REPLY, NO_REPLY, NO_REPLY)) {
             leases.forEach(lease -> a.registry.probed(lease, result));
             a.pass(1);
@@ -239,7 +240,7 @@ class RegistryTest {
         a.registry.change(ONE.withStatus(OUT_OF_SERVICE, OUT_OF_SERVICE));
         List.of(ACCEPTED, REFUSED).forEach(it -> a.registry.probed(lease, it));
         assertThat(a.registry.renew(KEY, 100)).isSameAs(lease);
-        assertThat(a.registry.register(ONE.with(Field.DIRTY, "200"))).isSameAs(lease);
+        assertThat(a.registry.register(ONE.with(EurekaField.DIRTY, "200"))).isSameAs(lease);
         assertThat(a.held()).isEmpty();
         a.registry.probed(lease, ACCEPTED);
         assertThat(a.node.held().all())
@@ -267,13 +268,13 @@ class RegistryTest {
         awaitIds(b.node, "orders", "two");
         b.registry.register(ONE);
         b.registry.register(client("two", 8080));
-        b.registry.register(client("behind-a-proxy", 8080).with(Field.IP, "10.0.0.8"));
+        b.registry.register(client("behind-a-proxy", 8080).with(EurekaField.IP, "10.0.0.8"));
         assertThat(b.held()).containsExactly("behind-a-proxy", "one", "two");
     }
 
     @Test
     void aMemberWithEurekasClientIsListedOnceAlsoWhileItStops() {
-        Registration both = withGossipId("7");
+        EurekaRegistration both = withGossipId("7");
         a.registry.register(both);
         Instance own =
                 Instance.of("orders", "own", "10.9.9.9", 80).withMetadata(Map.of("gossip-id", "7"));
@@ -314,14 +315,14 @@ class RegistryTest {
 
     @Test
     void aCopyLastsWhileTheOldServerListsItButBringsNothingBack() {
-        Registration listed = ONE.with(Field.LEASE_SECONDS, "2");
+        EurekaRegistration listed = ONE.with(EurekaField.LEASE_SECONDS, "2");
         a.registry.copy(listed, null);
         a.pass(89);
         a.registry.copy(listed, listed.pack());
         a.pass(89);
         assertThat(a.held()).containsExactly("one");
 
-        a.registry.register(ONE.with(Field.DIRTY, "200").withStatus(DOWN, UNKNOWN));
+        a.registry.register(ONE.with(EurekaField.DIRTY, "200").withStatus(DOWN, UNKNOWN));
         a.registry.copy(listed, null);
         a.registry.endCopy(KEY);
         assertThat(a.node.held().all()).extracting(Instance::status).containsExactly(DOWN);
@@ -330,7 +331,7 @@ class RegistryTest {
         a.registry.copy(listed, listed.pack());
         assertThat(a.held()).isEmpty();
 
-        a.registry.copy(ONE.with(Field.DIRTY, "300"), listed.pack());
+        a.registry.copy(ONE.with(EurekaField.DIRTY, "300"), listed.pack());
         assertThat(a.held()).containsExactly("one");
         a.registry.endCopy(KEY);
         assertThat(a.held()).isEmpty();
@@ -345,7 +346,7 @@ class RegistryTest {
                             for (int i = 1; i < 200; i++) {
                                 Instance instance = client("i" + i, i).instance();
                                 a.registry.register(
-                                        Registration.unpack(instance.withMetadata(metadata)));
+                                        EurekaRegistration.unpack(instance.withMetadata(metadata)));
                             }
                         })
                 .isInstanceOfSatisfying(

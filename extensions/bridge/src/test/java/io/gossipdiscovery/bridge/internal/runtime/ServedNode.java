@@ -3,8 +3,8 @@ package io.gossipdiscovery.bridge.internal.runtime;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.Api;
 import io.gossipdiscovery.bridge.BridgeConfig;
+import io.gossipdiscovery.bridge.internal.http.AccessCheck;
 import io.gossipdiscovery.bridge.internal.http.Connections;
-import io.gossipdiscovery.bridge.internal.http.Gate;
 import io.gossipdiscovery.bridge.internal.http.Handler;
 import io.gossipdiscovery.bridge.internal.http.HttpConnection;
 import io.gossipdiscovery.config.GossipConfig;
@@ -41,18 +41,23 @@ public final class ServedNode implements AutoCloseable {
     private final EventLoopGroup thread = new io.netty.channel.nio.NioEventLoopGroup(1);
 
     public final BridgeContext context =
-            new BridgeContext(node, BridgeConfig.create(), thread.next(), new Counters());
+            new BridgeContext(node, BridgeConfig.create(), thread.next(), new BridgeCounters());
     private InetSocketAddress http;
 
     public InetSocketAddress serve(Handler handler) {
         Connections all = new Connections(Connections.Limits.standard());
         http =
-                Ports.listen(
+                ServerPorts.listen(
                         Api.CONSUL,
                         ANY_PORT,
                         context.loop(),
                         it ->
-                                new HttpConnection(it, handler, Gate.OPEN, all, context.counters())
+                                new HttpConnection(
+                                                it,
+                                                handler,
+                                                AccessCheck.OPEN,
+                                                all,
+                                                context.counters())
                                         .start());
         return http;
     }
@@ -60,7 +65,7 @@ public final class ServedNode implements AutoCloseable {
     public CompletableFuture<HttpResponse<String>> send(
             String method, String path, String... headers) {
         HttpRequest.Builder request =
-                HttpRequest.newBuilder(URI.create("http://" + Ports.text(http) + path))
+                HttpRequest.newBuilder(URI.create("http://" + ServerPorts.text(http) + path))
                         .method(method, HttpRequest.BodyPublishers.noBody());
         if (headers.length > 0) {
             request.headers(headers);

@@ -1,0 +1,128 @@
+package io.gossipdiscovery.bridge.internal;
+
+import io.gossipdiscovery.bridge.Api;
+import io.gossipdiscovery.bridge.BridgeConfig;
+import io.gossipdiscovery.bridge.BridgeSettingException;
+import io.gossipdiscovery.bridge.internal.access.Tokens;
+import io.gossipdiscovery.bridge.internal.http.AccessCheck;
+import io.gossipdiscovery.bridge.internal.runtime.ServerPorts;
+import io.gossipdiscovery.spi.BackgroundLog;
+import io.netty.channel.Channel;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.util.concurrent.DefaultThreadFactory;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+import javax.net.ssl.SSLException;
+
+/** Checks that the settings protect each port, and reads the tokens and the certificate. */
+final class BridgeSecurity {
+    private static final Logger log = BackgroundLog.getLogger(RunningBridge.class);
+
+    /** Time between two looks at the token file. */
+    private static final long RELOAD_SECONDS = 2;
+
+    private final BridgeConfig config;
+    private final @Nullable Tokens tokens;
+    private final @Nullable SslContext tls;
+
+    /** Reading a file may block, so the event loop does not do it. */
+    private final ScheduledExecutorService tokenReader =
+            Executors.newSingleThreadScheduledExecutor(
+                    new DefaultThreadFactory("gossip-bridge-tokens", true));
+
+    /**
+     * Checks the settings.
+     *
+     * @throws BridgeSettingException if a port has no protection, or a file is wrong
+     */
+    BridgeSecurity(BridgeConfig config) {
+        this.config = config;
+        config.ports().forEach(this::check);
+        for (Api api : config.open()) {
+            if (!config.ports().containsKey(api)) {
+                throw new BridgeSettingException(
+                        "{open} names %s, but {%1$s} is not set. Set it, or remove it from {open}."
+                                .formatted(api));
+            }
+        }
+        tokens = config.tokenFile().map(Tokens::new).orElse(null);
+        tls =
+                config.certificate()
+                        .map(it -> readTls(it, config.privateKey().orElseThrow()))
+                        .orElse(null);
+    }
+
+    private void check(Api api, InetSocketAddress address) {
+        if (address.getAddress().isLoopbackAddress() || config.open().contains(api)) {
+            return;
+        }
+        String problem =
+                "{%s} is %s, which other machines can reach. "
+                        .formatted(api, ServerPorts.text(address));
+        if (api == Api.DNS) {
+            throw new BridgeSettingException(
+                    problem
+                            + "DNS has no tokens. To let everybody there find your services, add dns to {open}.");
+        }
+        if (config.tokenFile().isEmpty()) {
+            throw new BridgeSettingException(
+                    problem
+                            + "Set {token-file}. Or, to let everybody there use it, add "
+                            + api
+                            + " to {open}.");
+        }
+    }
+
+    private static SslContext readTls(Path certificate, Path key) {
+        try {
+            return SslContextBuilder.forServer(certificate.toFile(), key.toFile()).build();
+        } catch (SSLException | IllegalArgumentException e) {
+            throw new BridgeSettingException(
+                    "{tls-certificate} and {tls-key} must be PEM files, the key in PKCS #8 without a password. "
+                            + e.getMessage());
+        }
+    }
+
+    /** Warns of open ports, and begins to watch the token file. */
+    void start() {
+        for (Api api : config.open()) {
+            log.warn(
+                    "The bridge's port for {} is open: everybody who reaches it can {} without a token. Protect it with a firewall.",
+                    api,
+                    api == Api.EUREKA
+                            ? "list, register and remove instances"
+                            : "list your instances");
+        }
+        if (tokens != null) {
+            tokenReader.scheduleWithFixedDelay(
+                    tokens::reload, RELOAD_SECONDS, RELOAD_SECONDS, TimeUnit.SECONDS);
+        }
+    }
+
+    /** Stops watching the token file. */
+    void close() {
+        tokenReader.shutdown();
+    }
+
+    AccessCheck gate(Api api) {
+        if (config.open().contains(api)) {
+            return AccessCheck.OPEN;
+        }
+        return tokens == null ? AccessCheck.THIS_MACHINE : AccessCheck.of(tokens);
+    }
+
+    void addTls(Channel channel) {
+        if (tls != null) {
+            channel.pipeline().addLast(tls.newHandler(channel.alloc()));
+        }
+    }
+}

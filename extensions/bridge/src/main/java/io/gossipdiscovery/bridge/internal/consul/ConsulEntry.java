@@ -1,0 +1,81 @@
+package io.gossipdiscovery.bridge.internal.consul;
+
+import io.gossipdiscovery.bridge.internal.runtime.RemoteInstances;
+import io.gossipdiscovery.bridge.internal.runtime.ServiceAliases;
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.routing.Route;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * An instance as Consul's clients see it.
+ *
+ * @param service the name of the service, in the same case for all its instances
+ * @param site empty if the instance runs in this one
+ * @param leftOut why the instance gets no calls, or null if it gets some
+ */
+record ConsulEntry(
+        String service,
+        Instance instance,
+        List<String> tags,
+        Optional<String> site,
+        Route.@Nullable Reason leftOut) {
+    /**
+     * Returns the instances that get calls, and then the others on live nodes. Leaves out the
+     * remote ones that get none, because some clients call critical instances.
+     */
+    static List<ConsulEntry> list(String service, Route route, ServiceAliases tags) {
+        // A process and its successor can be listed together. Traefik would mix up their checks.
+        Map<List<String>, ConsulEntry> all = new LinkedHashMap<>();
+        route.entries().forEach(it -> of(service, it, tags, null).addTo(all));
+        route.leftOut()
+                .forEach(
+                        (it, reason) -> {
+                            if (reason != Route.Reason.LOST) {
+                                of(service, it, tags, reason).addTo(all);
+                            }
+                        });
+        return List.copyOf(all.values());
+    }
+
+    private static ConsulEntry of(
+            String service, CatalogEntry it, ServiceAliases tags, Route.@Nullable Reason leftOut) {
+        return new ConsulEntry(
+                service,
+                RemoteInstances.shown(service, it.instance()),
+                tags.of(service, it),
+                it.site(),
+                leftOut);
+    }
+
+    /** Returns the entry as the datacenter of its site lists it. */
+    ConsulEntry withoutSite() {
+        return new ConsulEntry(instance.service(), instance, tags, site, leftOut);
+    }
+
+    private void addTo(Map<List<String>, ConsulEntry> all) {
+        all.putIfAbsent(List.of(node(), instance.id()), this);
+    }
+
+    /**
+     * Returns the name of Consul's node. It has the port, because Traefik merges the instances of a
+     * node whose ids differ only in punctuation. It stays if another member holds the instance.
+     */
+    String node() {
+        return instance.host() + "-" + instance.port();
+    }
+
+    boolean isPassing() {
+        return leftOut == null;
+    }
+
+    String status() {
+        return isPassing() ? "passing" : "critical";
+    }
+}

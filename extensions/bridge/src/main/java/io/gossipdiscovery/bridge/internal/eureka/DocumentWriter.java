@@ -1,0 +1,174 @@
+package io.gossipdiscovery.bridge.internal.eureka;
+
+import com.google.gson.stream.JsonWriter;
+
+import java.io.IOException;
+import java.io.Writer;
+
+import javax.xml.stream.XMLOutputFactory;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamWriter;
+
+/** Writes one document as JSON or as XML, in the forms of Eureka's server. */
+interface DocumentWriter {
+    /** Begins an object. In a list, it has the name of the list. */
+    void begin(String name) throws IOException, XMLStreamException;
+
+    void end() throws IOException, XMLStreamException;
+
+    void beginList(String name) throws IOException;
+
+    void endList() throws IOException;
+
+    /** Writes an attribute, which must come first in its object. */
+    void attribute(String name, String value) throws IOException, XMLStreamException;
+
+    void text(String name, String value) throws IOException, XMLStreamException;
+
+    void number(String name, long value) throws IOException, XMLStreamException;
+
+    void port(String name, long port, boolean isEnabled) throws IOException, XMLStreamException;
+
+    void finish() throws IOException, XMLStreamException;
+
+    /** Writes JSON. */
+    final class Json implements DocumentWriter {
+        private final JsonWriter out;
+
+        /** One bit for each open object or list, the innermost last: 1 for a list. */
+        private int open;
+
+        Json(Writer writer) throws IOException {
+            out = new JsonWriter(writer).beginObject();
+        }
+
+        @Override
+        public void begin(String name) throws IOException {
+            ((open & 1) == 1 ? out : out.name(name)).beginObject();
+            open <<= 1;
+        }
+
+        @Override
+        public void end() throws IOException {
+            out.endObject();
+            open >>= 1;
+        }
+
+        @Override
+        public void beginList(String name) throws IOException {
+            out.name(name).beginArray();
+            open = open << 1 | 1;
+        }
+
+        @Override
+        public void endList() throws IOException {
+            out.endArray();
+            open >>= 1;
+        }
+
+        @Override
+        public void attribute(String name, String value) throws IOException {
+            text("@" + name, value);
+        }
+
+        @Override
+        public void text(String name, String value) throws IOException {
+            out.name(name).value(value);
+        }
+
+        @Override
+        public void number(String name, long value) throws IOException {
+            out.name(name).value(value);
+        }
+
+        @Override
+        public void port(String name, long port, boolean isEnabled) throws IOException {
+            begin(name);
+            number("$", port);
+            attribute("enabled", String.valueOf(isEnabled));
+            end();
+        }
+
+        @Override
+        public void finish() throws IOException {
+            out.endObject().flush();
+        }
+    }
+
+    /** Writes XML. */
+    final class Xml implements DocumentWriter {
+        private final XMLStreamWriter out;
+
+        Xml(Writer writer) throws XMLStreamException {
+            out = XMLOutputFactory.newDefaultFactory().createXMLStreamWriter(writer);
+        }
+
+        /** Makes a valid name of any key of the metadata, as Eureka's library XStream does. */
+        static String name(String key) {
+            StringBuilder name = new StringBuilder();
+            for (char c : key.toCharArray()) {
+                boolean isLetter = c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z';
+                boolean mayFollow = c >= '0' && c <= '9' || c == '.' || c == '-';
+                if (isLetter || mayFollow && !name.isEmpty()) {
+                    name.append(c);
+                } else if (c == '_' || c == '$') {
+                    name.append(c == '_' ? "__" : "_-");
+                } else {
+                    name.append("_.").append(Integer.toHexString(0x10000 | c), 1, 5);
+                }
+            }
+            return name.isEmpty() ? "_" : name.toString();
+        }
+
+        @Override
+        public void begin(String name) throws XMLStreamException {
+            out.writeStartElement(name);
+        }
+
+        @Override
+        public void end() throws XMLStreamException {
+            out.writeEndElement();
+        }
+
+        @Override
+        public void beginList(String name) {}
+
+        @Override
+        public void endList() {}
+
+        @Override
+        public void attribute(String name, String value) throws XMLStreamException {
+            out.writeAttribute(name, value);
+        }
+
+        @Override
+        public void text(String name, String value) throws XMLStreamException {
+            char[] chars = value.toCharArray();
+            for (int i = 0; i < chars.length; i++) {
+                // One character that XML does not allow would cost a client the whole list.
+                chars[i] = chars[i] < ' ' || chars[i] > 0xfffd ? 0xfffd : chars[i];
+            }
+            begin(name);
+            out.writeCharacters(chars, 0, chars.length);
+            end();
+        }
+
+        @Override
+        public void number(String name, long value) throws XMLStreamException {
+            text(name, String.valueOf(value));
+        }
+
+        @Override
+        public void port(String name, long port, boolean isEnabled) throws XMLStreamException {
+            begin(name);
+            attribute("enabled", String.valueOf(isEnabled));
+            out.writeCharacters(String.valueOf(port));
+            end();
+        }
+
+        @Override
+        public void finish() throws XMLStreamException {
+            out.flush();
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package io.gossipdiscovery.bridge.internal.imports;
+
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.Site;
+import io.gossipdiscovery.model.HeldInstance;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.model.SiteLink;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Finds the imports of one site that the catalog has wrong. It never contradicts another node whose
+ * link works, so the catalog comes to rest even if their exporters disagree. Has no clock, and is
+ * not thread-safe.
+ */
+final class ImportRepair {
+    /**
+     * Minimum time between the two answers at which an import must be wrong. The other link node
+     * may have heard of its end a moment earlier.
+     */
+    static final Duration DELAY = Duration.ofMillis(500);
+
+    private final String site;
+    private Map<Instance.Key, Long> wrongSinceNanos = new HashMap<>();
+
+    /** What a node knows at one moment. The first member is the node itself. */
+    record View(Catalog catalog, List<Member> members, Predicate<Instance.Key> isHeldHere) {}
+
+    ImportRepair(String site) {
+        this.site = site;
+    }
+
+    /**
+     * Returns the keys that have been wrong at each answer for {@link #DELAY}. Hold those that are
+     * among the imports, and withdraw the others.
+     */
+    List<Instance.Key> due(Map<Instance.Key, Instance> imports, View view, long nowNanos) {
+        Map<Instance.Key, Long> earlier = wrongSinceNanos;
+        wrongSinceNanos = new HashMap<>();
+        wrong(imports, view)
+                .forEach(it -> wrongSinceNanos.put(it, earlier.getOrDefault(it, nowNanos)));
+        return wrongSinceNanos.entrySet().stream()
+                .filter(it -> nowNanos - it.getValue() >= DELAY.toNanos())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Begins to count again, because this node has just held or withdrawn the import. */
+    void changed(Instance.Key key) {
+        wrongSinceNanos.remove(key);
+    }
+
+    boolean hasDoubts() {
+        return !wrongSinceNanos.isEmpty();
+    }
+
+    private Set<Instance.Key> wrong(Map<Instance.Key, Instance> imports, View view) {
+        Set<Instance.Key> wrong = new HashSet<>(imports.keySet());
+        for (Site it : view.catalog.sites()) {
+            if (it.name().equals(site)) {
+                Set<Instance> confirmed = heldByLinkedNodes(it, view.members);
+                for (String service : it.services()) {
+                    for (CatalogEntry entry : view.catalog.all(service)) {
+                        Instance listed = entry.instance();
+                        boolean isRight =
+                                listed.equals(imports.get(listed.key()))
+                                        ? view.isHeldHere.test(listed.key())
+                                        : confirmed.contains(listed);
+                        if (isRight) {
+                            wrong.remove(listed.key());
+                        } else {
+                            wrong.add(listed.key());
+                        }
+                    }
+                }
+            }
+        }
+        return wrong;
+    }
+
+    private Set<Instance> heldByLinkedNodes(Site it, List<Member> members) {
+        Set<NodeId> linked = new HashSet<>();
+        it.links().stream()
+                .filter(link -> link.isReplying() && link.report().state() == SiteLink.State.LINKED)
+                .forEach(link -> linked.add(link.node()));
+        Set<Instance> held = new HashSet<>();
+        members.stream()
+                .skip(1)
+                .filter(member -> linked.contains(member.id()))
+                .flatMap(member -> member.held().stream())
+                .filter(copy -> !copy.isWithdrawn())
+                .map(HeldInstance::instance)
+                .filter(instance -> instance.site().equals(Optional.of(site)))
+                .forEach(held::add);
+        return held;
+    }
+}

@@ -1,0 +1,118 @@
+package io.gossipdiscovery.bridge.internal.imports;
+
+import io.gossipdiscovery.bridge.internal.link.LinkContext;
+import io.netty.util.NetUtil;
+
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+
+/** The addresses behind the URLs of a link. Used on the event loop, which never waits for DNS. */
+final class LinkAddresses {
+    /** Minimum time between two look-ups of a name. */
+    private static final long LOOK_UP_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** Maximum number of addresses of one name. The others are not used. */
+    private static final int MAX_ADDRESSES = 16;
+
+    private final LinkContext context;
+    private final List<Name> names;
+
+    record Target(URI url, InetSocketAddress address) {
+        boolean isSecure() {
+            return url.getScheme().equals("https");
+        }
+
+        /** Returns the host of the URL, without the brackets of an IPv6 address. */
+        String host() {
+            return hostOf(url);
+        }
+    }
+
+    private static final class Name {
+        final URI url;
+        final boolean isAddress;
+        List<Target> targets = List.of();
+        long askedNanos = System.nanoTime() - LOOK_UP_NANOS;
+        boolean isAsking;
+        boolean isUnknown;
+
+        Name(URI url) {
+            this.url = url;
+            InetAddress address = NetUtil.createInetAddressFromIpAddressString(hostOf(url));
+            isAddress = address != null;
+            if (address != null) {
+                found(List.of(address));
+            }
+        }
+
+        /** Keeps the last addresses if there are none: the site may work while DNS does not. */
+        void found(List<InetAddress> addresses) {
+            int usualPort = url.getScheme().equals("https") ? 443 : 80;
+            int port = url.getPort() > 0 ? url.getPort() : usualPort;
+            isAsking = false;
+            isUnknown = addresses.isEmpty();
+            if (!isUnknown) {
+                targets =
+                        addresses.stream()
+                                .limit(MAX_ADDRESSES)
+                                .sorted(
+                                        Comparator.comparing(
+                                                InetAddress::getAddress, Arrays::compare))
+                                .map(it -> new Target(url, new InetSocketAddress(it, port)))
+                                .toList();
+            }
+        }
+    }
+
+    LinkAddresses(LinkContext context, List<URI> urls) {
+        this.context = context;
+        names = urls.stream().map(Name::new).toList();
+    }
+
+    private static String hostOf(URI url) {
+        return url.getHost().replace("[", "").replace("]", "");
+    }
+
+    /** Returns the addresses that are known now, and looks the names up for the next call. */
+    List<Target> all(long nowNanos) {
+        List<Target> all = new ArrayList<>();
+        for (Name name : names) {
+            if (!name.isAddress && !name.isAsking && nowNanos - name.askedNanos >= LOOK_UP_NANOS) {
+                context.lookUps().execute(() -> lookUp(name));
+                name.isAsking = true;
+                name.askedNanos = nowNanos;
+            }
+            all.addAll(name.targets);
+        }
+        return all.stream().distinct().toList();
+    }
+
+    boolean hasUnknownHost() {
+        return names.stream().anyMatch(it -> it.isUnknown);
+    }
+
+    private void lookUp(Name name) {
+        List<InetAddress> addresses = addresses(hostOf(name.url));
+        try {
+            context.loop().execute(() -> name.found(addresses));
+        } catch (RejectedExecutionException e) {
+            // The links are closed.
+        }
+    }
+
+    private static List<InetAddress> addresses(String host) {
+        try {
+            return List.of(InetAddress.getAllByName(host));
+        } catch (UnknownHostException | RuntimeException e) {
+            return List.of();
+        }
+    }
+}

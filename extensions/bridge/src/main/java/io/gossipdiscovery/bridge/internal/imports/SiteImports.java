@@ -1,0 +1,207 @@
+package io.gossipdiscovery.bridge.internal.imports;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.bridge.internal.link.Answer;
+import io.gossipdiscovery.bridge.internal.link.InstanceGroups;
+import io.gossipdiscovery.bridge.internal.link.LinkContext;
+import io.gossipdiscovery.bridge.internal.link.LinkCounters.Count;
+import io.gossipdiscovery.bridge.internal.link.SiteSettings.LinkSettings;
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.ServiceName;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Makes the node hold the imports of one site. Used on the event loop. */
+final class SiteImports {
+    private final LinkContext context;
+    private final GossipDiscovery node;
+    private final String site;
+    private final List<String> wanted;
+    private final ImportCheck check;
+    private final ImportQuota quota;
+    private final LocalAddresses localAddresses;
+    private final ImportRepair repair;
+
+    /**
+     * What the node should hold. It holds nothing else, but another node may have replaced some.
+     */
+    private Map<Instance.Key, Instance> imports = new LinkedHashMap<>();
+
+    private List<String> problems = List.of();
+    private List<String> withoutRoom = List.of();
+
+    // The inputs of the last answer. While they stay, an idle link has no work.
+    private @Nullable InstanceGroups groups;
+    private Set<String> addresses = Set.of();
+    private @Nullable Catalog catalog;
+    private List<Member> members = List.of();
+
+    SiteImports(
+            LinkContext context,
+            LinkSettings link,
+            ImportQuota quota,
+            LocalAddresses localAddresses) {
+        this.context = context;
+        this.quota = quota;
+        this.localAddresses = localAddresses;
+        node = context.node();
+        site = link.site();
+        wanted = link.wanted();
+        check = new ImportCheck(link, node.self().address());
+        repair = new ImportRepair(site);
+    }
+
+    /**
+     * Applies an answer. Returns the number of known imports that it has changed or removed.
+     *
+     * @param isFirst whether the link did not work before. All imports are then news
+     */
+    int apply(Answer answer, InstanceGroups next, boolean isFirst, long nowNanos) {
+        Set<String> local = localAddresses.all();
+        boolean isChanged = isFirst || next != groups || local != addresses;
+        int changes = 0;
+        if (isChanged || !withoutRoom.isEmpty()) {
+            changes = update(check.check(next, local), isFirst);
+            groups = next;
+            addresses = local;
+        }
+        if (isChanged
+                || repair.hasDoubts()
+                || catalog != node.catalog()
+                || members != node.members()) {
+            repair(answer.isNew(), nowNanos);
+        }
+        return changes;
+    }
+
+    private int update(ImportCheck.Result checked, boolean isFirst) {
+        Map<Instance.Key, Instance> before = imports;
+        ImportQuota.Share share =
+                quota.divide(site, checked.services(), before.keySet(), node.held().all());
+        imports = share.imports();
+        problems = checked.problems();
+        withoutRoom = new ArrayList<>(share.leftOut());
+        Set<Instance.Key> sent = new HashSet<>();
+        checked.services().values().forEach(all -> all.forEach(it -> sent.add(it.key())));
+        int changes = 0;
+        for (Instance old : before.values()) {
+            changes += old.equals(imports.get(old.key())) ? 0 : 1;
+        }
+        List<Instance.Key> gone =
+                before.keySet().stream().filter(it -> !imports.containsKey(it)).toList();
+        List<Instance> news =
+                imports.values().stream()
+                        .filter(it -> isFirst || !it.equals(before.get(it.key())))
+                        .toList();
+        // New instances first, so that a service is never empty between two steps.
+        List<Instance> rest = news.stream().filter(it -> !hold(it)).toList();
+        for (Instance.Key key : gone) {
+            repair.changed(key);
+            if (sent.contains(key)) {
+                node.held().release(key); // the other link node may have room
+            } else {
+                node.held().withdraw(key);
+            }
+        }
+        rest.forEach(this::holdOrLeaveOut);
+        return changes;
+    }
+
+    private void repair(boolean mayLackInstances, long nowNanos) {
+        catalog = node.catalog();
+        members = node.members();
+        var view = new ImportRepair.View(catalog, members, key -> node.held().get(key).isPresent());
+        for (Instance.Key key : repair.due(imports, view, nowNanos)) {
+            Instance instance = imports.get(key);
+            if (instance != null) {
+                holdOrLeaveOut(instance);
+                context.counters().add(Count.IMPORTS_REPAIRED);
+            } else if (!mayLackInstances) {
+                repair.changed(key);
+                node.held().withdraw(key);
+                context.counters().add(Count.IMPORTS_REPAIRED);
+            }
+        }
+    }
+
+    /** Returns false if the node has no room. */
+    private boolean hold(Instance instance) {
+        try {
+            node.held().hold(instance, Holding.ELSEWHERE);
+            repair.changed(instance.key());
+            return true;
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    /**
+     * The clients of a bridge can take the room at any moment. The next answer divides it again.
+     */
+    private void holdOrLeaveOut(Instance instance) {
+        if (!hold(instance)) {
+            node.held().release(instance.key());
+            imports.remove(instance.key());
+            withoutRoom.add(instance.key().service());
+        }
+    }
+
+    /** Drops this node's copies. */
+    void release() {
+        imports.keySet().forEach(node.held()::release);
+        imports = new LinkedHashMap<>();
+        quota.free(site);
+        check.check(InstanceGroups.EMPTY, Set.of());
+        groups = null;
+    }
+
+    /** Returns what is wrong with single services, or an empty text. */
+    String problem(Answer answer) {
+        List<String> all = new ArrayList<>();
+        add(all, site + " does not export ", answer.notExported());
+        add(all, site + " has more instances than a link carries: ", answer.tooLarge());
+        add(all, "the link node has no room for ", withoutRoom);
+        add(all, "the link nodes differ in import or fail-over: ", withOtherSettings());
+        all.addAll(problems);
+        return String.join("; ", all);
+    }
+
+    /** Returns the services that another link node lists with other settings. Its copies count. */
+    private List<String> withOtherSettings() {
+        return wanted.stream()
+                .filter(
+                        it ->
+                                node.catalog().all(ServiceName.inSite(it, site)).stream()
+                                        .limit(1)
+                                        .anyMatch(this::hasOtherSettings))
+                .toList();
+    }
+
+    private boolean hasOtherSettings(CatalogEntry listed) {
+        Instance own = imports.get(listed.instance().key());
+        return own != null && !listed.isOrphan() && !use(own).equals(use(listed.instance()));
+    }
+
+    private static Optional<List<Boolean>> use(Instance instance) {
+        return instance.remote().map(it -> List.of(it.isListed(), it.isFailover()));
+    }
+
+    /** Takes the names from the settings, because the other site could send any text. */
+    private void add(List<String> all, String words, List<String> services) {
+        if (services.stream().anyMatch(wanted::contains)) {
+            all.add(words + String.join(", ", wanted.stream().filter(services::contains).toList()));
+        }
+    }
+}

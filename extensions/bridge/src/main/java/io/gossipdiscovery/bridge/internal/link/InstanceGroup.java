@@ -1,0 +1,59 @@
+package io.gossipdiscovery.bridge.internal.link;
+
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.spi.node.Instances;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Some instances as bytes. The importer keeps and hashes the bytes as they came, so both sides
+ * agree even if it does not know a field or refuses an instance. Immutable.
+ */
+public final class InstanceGroup {
+    static final InstanceGroup EMPTY = new InstanceGroup(new byte[0]);
+
+    private final byte[] bytes;
+    private final InstanceGroups.Hash hash;
+
+    /**
+     * The instances of a group.
+     *
+     * @param invalid the number of those that this version does not allow
+     */
+    public record Content(List<Instance> instances, int invalid) {}
+
+    InstanceGroup(byte[] bytes) {
+        this.bytes = bytes;
+        hash = InstanceGroups.Hash.of(bytes);
+    }
+
+    /** Reads the instances. Never throws. */
+    public Content content() {
+        List<String> problems = new ArrayList<>();
+        List<Instance> instances =
+                Instances.decodeAll(bytes, InstanceGroups.MAX_INSTANCES, problems::add);
+        return new Content(instances, problems.size());
+    }
+
+    int size() {
+        return bytes.length;
+    }
+
+    InstanceGroups.Hash hash() {
+        return hash;
+    }
+
+    int shortHash() {
+        return (int) (hash.high() >>> 32);
+    }
+
+    void write(MessageFields out) {
+        out.number(bytes.length, 4).bytes(bytes);
+    }
+
+    static InstanceGroup read(ByteBuffer in) {
+        return new InstanceGroup(MessageFields.bytes(in, in.getInt()));
+    }
+}

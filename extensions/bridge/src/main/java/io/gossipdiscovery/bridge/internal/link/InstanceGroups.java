@@ -1,0 +1,124 @@
+package io.gossipdiscovery.bridge.internal.link;
+
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.spi.node.Instances;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
+
+/**
+ * All that one site exports to another, in 64 groups. Short hashes find the groups that differ, and
+ * one long hash proves that all are equal. Immutable.
+ */
+public final class InstanceGroups {
+    public static final int COUNT = 64;
+
+    /** Maximum size of all groups. The exporter leaves out the services that do not fit. */
+    public static final int MAX_BYTES = 512 * 1024;
+
+    /** Maximum number of instances in all groups, with the same effect. */
+    public static final int MAX_INSTANCES = Instances.MAX_HELD;
+
+    public static final InstanceGroups EMPTY =
+            new InstanceGroups(Collections.nCopies(COUNT, InstanceGroup.EMPTY));
+
+    private final List<InstanceGroup> groups;
+    private final Hash hash;
+
+    /** The first 16 bytes of a SHA-256 hash. */
+    public record Hash(long high, long low) {
+        static Hash of(byte[] bytes) {
+            try {
+                return read(ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(bytes)));
+            } catch (NoSuchAlgorithmException e) {
+                throw new IllegalStateException("Every JDK has SHA-256", e);
+            }
+        }
+
+        static Hash read(ByteBuffer in) {
+            return new Hash(in.getLong(), in.getLong());
+        }
+
+        void write(MessageFields out) {
+            out.number(high, 8).number(low, 8);
+        }
+    }
+
+    /** An instance as bytes, and the index of its group. */
+    public static final class Entry {
+        private final int group;
+        private final byte[] bytes;
+
+        public Entry(Instance instance) {
+            CRC32 crc = new CRC32();
+            crc.update(instance.key().toString().getBytes(StandardCharsets.UTF_8));
+            group = (int) (crc.getValue() % COUNT);
+            bytes = Instances.encode(instance);
+        }
+
+        public int size() {
+            return bytes.length;
+        }
+    }
+
+    private InstanceGroups(List<InstanceGroup> groups) {
+        this.groups = groups;
+        MessageFields hashes = new MessageFields();
+        groups.forEach(it -> it.hash().write(hashes));
+        hash = Hash.of(hashes.toBytes());
+    }
+
+    /** Sorts entries into groups. All exporters must pass them in the same order. */
+    public static InstanceGroups of(List<Entry> entries) {
+        List<MessageFields> groups = Stream.generate(MessageFields::new).limit(COUNT).toList();
+        entries.forEach(it -> groups.get(it.group).bytes(it.bytes));
+        return new InstanceGroups(
+                groups.stream().map(it -> new InstanceGroup(it.toBytes())).toList());
+    }
+
+    /** Replaces some groups. Throws an {@link IllegalArgumentException} if all are too large. */
+    public InstanceGroups with(Map<Integer, InstanceGroup> changed) {
+        if (changed.isEmpty()) {
+            return this;
+        }
+        List<InstanceGroup> next = new ArrayList<>(groups);
+        changed.forEach(next::set);
+        MessageFields.check(next.stream().mapToLong(InstanceGroup::size).sum() <= MAX_BYTES);
+        return new InstanceGroups(List.copyOf(next));
+    }
+
+    /** Returns the groups that an importer lacks. If the short hashes hide them, returns all. */
+    public Map<Integer, InstanceGroup> missingIn(Poll poll) {
+        Map<Integer, InstanceGroup> missing = new TreeMap<>();
+        if (!hash.equals(poll.hash())) {
+            boolean isHidden = shortHashes().equals(poll.groupHashes());
+            for (int i = 0; i < COUNT; i++) {
+                if (isHidden || groups.get(i).shortHash() != poll.groupHashes().get(i)) {
+                    missing.put(i, groups.get(i));
+                }
+            }
+        }
+        return missing;
+    }
+
+    public List<InstanceGroup> all() {
+        return groups;
+    }
+
+    public Hash hash() {
+        return hash;
+    }
+
+    public List<Integer> shortHashes() {
+        return groups.stream().map(InstanceGroup::shortHash).toList();
+    }
+}

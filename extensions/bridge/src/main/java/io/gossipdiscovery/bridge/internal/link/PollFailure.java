@@ -1,0 +1,86 @@
+package io.gossipdiscovery.bridge.internal.link;
+
+import io.gossipdiscovery.bridge.internal.http.Refusal;
+
+import java.nio.charset.StandardCharsets;
+
+/**
+ * Why a poll has failed. If several addresses fail in different ways, people see the first of this
+ * list. No text comes from the network.
+ */
+public enum PollFailure {
+    OTHER_NAMES(
+            403,
+            "This key is for other sites.",
+            "%s has no link to %s with this key. Compare the names of the sites"),
+    OTHER_KEY(403, "This key is unknown.", "%s uses another key, or has no link to %s"),
+    OTHER_VERSION(
+            400, "This version is unknown.", "%s uses another version of the link's protocol"),
+    NOT_READY(
+            503,
+            "This link node does not know its cluster.",
+            "the link node of %s has just started, or is cut off from its cluster"),
+    DAMAGED(400, "This poll is not valid.", "messages to or from %s are damaged"),
+    REPLAYED(409, "This poll is a repetition.", "messages to or from %s are repeated on their way"),
+    DISAGREES("the answers of %s do not match their hash"),
+    TLS("TLS with %s fails. Check the URL and the certificate"),
+    UNAVAILABLE("the proxy in front of %s reaches no link node (502, 503 or 504)"),
+    NO_LINK_PORT("the URL of %s leads to no link port"),
+    REFUSED("%s refuses connections"),
+    CLOSED("%s closes the connection without an answer"),
+    UNREACHABLE("the network has no route to %s"),
+    TIMEOUT("%s does not answer"),
+    UNKNOWN_HOST("the host in the URL of %s is unknown");
+
+    private final int status;
+    private final String body;
+    private final String words;
+
+    PollFailure(String words) {
+        this(0, "", words);
+    }
+
+    /** The status and the body are part of the protocol. They name no site. */
+    PollFailure(int status, String body, String words) {
+        this.status = status;
+        this.body = body;
+        this.words = words;
+    }
+
+    /** Returns what an exporter answers. */
+    public Refusal refusal() {
+        return new Refusal(status, body);
+    }
+
+    /** Returns the meaning of an answer whose status is not 200. */
+    public static PollFailure of(int status, byte[] body) {
+        String text = new String(body, StandardCharsets.UTF_8).strip();
+        for (PollFailure failure : values()) {
+            if (failure.status != 0 && failure.status == status && failure.body.equals(text)) {
+                return failure;
+            }
+        }
+        return status >= 502 && status <= 504 ? UNAVAILABLE : NO_LINK_PORT;
+    }
+
+    /** Returns the failure in English for people. */
+    public String words(String site, String home) {
+        return words.formatted(site, home);
+    }
+
+    /** Ends the reading of a message. */
+    public static final class Found extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        private final PollFailure failure;
+
+        public Found(PollFailure failure) {
+            super(failure.name(), null, false, false);
+            this.failure = failure;
+        }
+
+        public PollFailure failure() {
+            return failure;
+        }
+    }
+}

@@ -1,0 +1,161 @@
+package io.gossipdiscovery.bridge.internal.readiness;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.bridge.Api;
+import io.gossipdiscovery.bridge.internal.http.Refusal;
+import io.gossipdiscovery.bridge.internal.registry.ClusterRegistrations;
+import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.Subscription;
+import io.gossipdiscovery.spi.BackgroundLog;
+
+import org.slf4j.Logger;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.zip.CRC32;
+
+/** Collects the facts for {@link Readiness}. A bridge that is ready stays so. Thread-safe. */
+public final class ReadinessTracker {
+    /** Has a hash of the asker's clients. A bridge answers YES if it is ready and has the same. */
+    private static final String QUESTION = "gossip.bridge.ready";
+
+    private static final byte[] YES = {1};
+    private static final byte[] NO = {0};
+
+    /** The wait between two questions doubles from the first to the second value. */
+    private static final long MIN_WAIT_MILLIS = 50;
+
+    private static final long MAX_WAIT_MILLIS = 2000;
+
+    /**
+     * Time for the other nodes to return to a seed that was down. A seed that has just started
+     * knows no service, so finding it is not enough.
+     */
+    public static final long REUNION_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private static final Logger log = BackgroundLog.getLogger(ReadinessTracker.class);
+
+    private final BridgeContext context;
+    private final GossipDiscovery node;
+    private final long startNanos = System.nanoTime();
+    private volatile boolean knowsClients;
+    private volatile boolean isReady;
+    private volatile long aloneNanos = startNanos - REUNION_NANOS;
+
+    public ReadinessTracker(BridgeContext context) {
+        this.context = context;
+        node = context.node();
+        context.loop().execute(this::look);
+    }
+
+    /** Follows the facts also while no client asks. */
+    private void look() {
+        if (!isReady()) {
+            context.loop().schedule(this::look, MIN_WAIT_MILLIS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    public boolean isReady() {
+        if (!isReady && facts().isReady(age())) {
+            isReady = true;
+        }
+        return isReady;
+    }
+
+    /** Throws a {@link Refusal} that says how long to wait, unless the bridge is ready. */
+    public void checkReady() {
+        if (!isReady()) {
+            throw new Refusal(503, facts().explain(age()));
+        }
+    }
+
+    /** Records that the catalog has the clients of an old server. */
+    public void copied() {
+        knowsClients = true;
+    }
+
+    /** Asks other bridges with Eureka's API until this one is ready, and answers them. */
+    public Subscription compareWithOtherBridges() {
+        askLater(MIN_WAIT_MILLIS);
+        return node.messaging()
+                .answer(QUESTION, hash -> isReady() && Arrays.equals(hash, hash()) ? YES : NO);
+    }
+
+    private void askLater(long millis) {
+        context.loop().schedule(() -> ask(millis), millis, TimeUnit.MILLISECONDS);
+    }
+
+    private void ask(long waitedMillis) {
+        if (isReady()) {
+            log.info("The bridge is ready, and lists the services");
+        } else if (node.diagnostics().isJoining()) {
+            askLater(MIN_WAIT_MILLIS);
+        } else {
+            askLater(Math.min(MAX_WAIT_MILLIS, 2 * waitedMillis));
+            try {
+                node.messaging()
+                        .ask(
+                                QUESTION,
+                                hash(),
+                                member -> !member.id().equals(node.self()),
+                                (from, answer) -> answered(answer),
+                                Duration.ofMillis(MAX_WAIT_MILLIS));
+            } catch (IllegalStateException e) {
+                // The node is closed, or has too many questions. The next attempt follows.
+            }
+        }
+    }
+
+    private void answered(byte[] answer) {
+        if (Arrays.equals(answer, YES)) {
+            knowsClients = true;
+        }
+    }
+
+    /** Includes orphans, which a new node learns only after another bridge has taken them over. */
+    private byte[] hash() {
+        long sum = 0;
+        for (CatalogEntry entry : ClusterRegistrations.clients(node.catalog())) {
+            Instance.Key key = entry.instance().key();
+            CRC32 crc = new CRC32();
+            crc.update(key.toString().getBytes(StandardCharsets.UTF_8));
+            sum += crc.getValue();
+        }
+        return ByteBuffer.allocate(Long.BYTES).putLong(sum).array();
+    }
+
+    private Duration age() {
+        return Duration.ofNanos(System.nanoTime() - startNanos);
+    }
+
+    private Readiness facts() {
+        boolean isJoining = node.diagnostics().isJoining(); // first, so that the rest is newer
+        List<Member> live = node.members().stream().filter(it -> it.status().isLive()).toList();
+        if (!isJoining && live.size() == 1 && hasOtherSeeds(node)) {
+            aloneNanos = System.nanoTime();
+        }
+        boolean lacksPeers =
+                System.nanoTime() - aloneNanos < REUNION_NANOS
+                        || !live.stream().allMatch(Member::isVisible);
+        boolean servesEureka = context.config().ports().containsKey(Api.EUREKA);
+        return new Readiness(
+                isJoining,
+                lacksPeers,
+                servesEureka,
+                knowsClients,
+                node.catalog().services().isEmpty());
+    }
+
+    /** Returns whether a node has a seed that is not the node itself. */
+    public static boolean hasOtherSeeds(GossipDiscovery node) {
+        return node.diagnostics().seeds().stream()
+                .anyMatch(seed -> !seed.addresses().equals(List.of(node.self().address())));
+    }
+}

@@ -1,0 +1,63 @@
+package io.gossipdiscovery.bridge.internal.registry;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.spi.BackgroundLog;
+
+import org.slf4j.Logger;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Warns if callers lose something because a client is listed as the member that it also is. Not
+ * thread-safe.
+ */
+public final class DoubleRegistrationWarnings {
+    /** Maximum number of warnings. Further cases are not logged. */
+    private static final int MAX_WARNINGS = 256;
+
+    /** Metadata that Spring's client adds by itself. */
+    private static final Set<String> AUTOMATIC = Set.of("management.port", "jmx.port", "gossip-id");
+
+    private static final Logger log = BackgroundLog.getLogger(DoubleRegistrationWarnings.class);
+
+    private final ClusterRegistrations cluster;
+    private final Set<String> logged = new HashSet<>();
+
+    public DoubleRegistrationWarnings(GossipDiscovery node) {
+        cluster = new ClusterRegistrations(node);
+    }
+
+    /** Logs what the member lacks, once for each service and difference. */
+    public void check(EurekaRegistration client) {
+        Instance member = cluster.memberInstanceOf(new Lease(client, client.instance()));
+        List<String> lost = member == null ? List.of() : lost(client, member);
+        String service = client.instance().service();
+        if (!lost.isEmpty() && logged.size() < MAX_WARNINGS && logged.add(service + lost)) {
+            log.warn(
+                    "An instance of {} has Eureka's client and the starter. The bridge lists it as a member, so without {}. If callers need that, set it for the starter, too",
+                    service,
+                    String.join(", ", lost));
+        }
+    }
+
+    static List<String> lost(EurekaRegistration client, Instance member) {
+        List<String> lost = new ArrayList<>();
+        client.vips().stream()
+                .filter(vip -> !vip.equalsIgnoreCase(member.service()))
+                .distinct()
+                .forEach(vip -> lost.add("the VIP " + vip));
+        client.instance().metadata().keySet().stream()
+                .filter(name -> !AUTOMATIC.contains(name) && !member.metadata().containsKey(name))
+                .forEach(name -> lost.add("the metadata " + name));
+        if (client.instance().status() == InstanceStatus.OUT_OF_SERVICE
+                && member.status() == InstanceStatus.UP) {
+            lost.add("the status OUT_OF_SERVICE");
+        }
+        return lost;
+    }
+}

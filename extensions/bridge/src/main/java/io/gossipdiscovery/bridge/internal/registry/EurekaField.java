@@ -1,0 +1,115 @@
+package io.gossipdiscovery.bridge.internal.registry;
+
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.spi.node.Instances;
+
+import java.util.Map;
+
+/**
+ * What Eureka knows about an instance, and an {@link Instance} does not. Each value is a text, and
+ * an empty one is absent. Only values that differ from those of Spring's client are stored.
+ */
+public enum EurekaField {
+    IP("ip"),
+    /** The client's {@code lastDirtyTimestamp}, which it raises with each change. */
+    DIRTY("t"),
+    LEASE_SECONDS("lease"),
+    RENEWAL_SECONDS("renew"),
+    /** The status that an operator has set. */
+    OVERRIDE("override"),
+    VIP("vip"),
+    SECURE_VIP("svip"),
+    PORT("port"),
+    PORT_ENABLED("plain"),
+    SECURE_PORT("sport"),
+    HOME_URL("home"),
+    HEALTH_URL("health"),
+    STATUS_URL("info"),
+    SECURE_HEALTH_URL("shealth"),
+    GROUP("group"),
+    ASG("asg"),
+    DATA_CENTER("dc"),
+    /** The metadata of the data center, as a JSON object. */
+    DATA_CENTER_METADATA("aws");
+
+    /** The name in the stored text. Bridges of other versions read it, so it must not change. */
+    final String key;
+
+    EurekaField(String key) {
+        this.key = key;
+    }
+
+    /**
+     * Returns the value that is not stored.
+     *
+     * @param earlier has the fields that are declared before this one
+     */
+    String usual(Instance instance, Map<EurekaField, String> earlier) {
+        String health = earlier.getOrDefault(HEALTH_URL, "");
+        Map<String, String> metadata = instance.metadata();
+        String scheme = instance.secure() ? "https" : "http";
+        return switch (this) {
+            case IP -> instance.host();
+            case DIRTY -> "0";
+            case LEASE_SECONDS -> "90";
+            case RENEWAL_SECONDS -> "30";
+            case OVERRIDE -> "UNKNOWN";
+            case VIP -> instance.service();
+            case SECURE_VIP -> earlier.getOrDefault(VIP, "");
+            case PORT -> String.valueOf(instance.port());
+            case PORT_ENABLED -> String.valueOf(!instance.secure() && instance.port() != 0);
+            case SECURE_PORT -> instance.secure() ? String.valueOf(instance.port()) : "443";
+            case HOME_URL -> scheme + "://" + authority(instance) + "/";
+            case HEALTH_URL ->
+                    metadata.getOrDefault("management.scheme", scheme)
+                            + "://"
+                            + authority(instance)
+                            + metadata.getOrDefault("management.context-path", "/actuator")
+                            + "/health";
+            case STATUS_URL ->
+                    health.endsWith("/health")
+                            ? health.substring(0, health.lastIndexOf('/')) + "/info"
+                            : "";
+            case SECURE_HEALTH_URL ->
+                    instance.secure() ? health.replaceFirst("^http:", "https:") : "";
+            case DATA_CENTER -> "MyOwn";
+            case GROUP, ASG, DATA_CENTER_METADATA -> "";
+        };
+    }
+
+    /** Replaces the usual host and port of a URL by {@code *}. */
+    String shorten(String value, Instance instance) {
+        if (!isUrl()) {
+            return value;
+        }
+        return value.replace("/*", "/**").replace("//" + authority(instance) + "/", "//*/");
+    }
+
+    /** Reverses {@link #shorten}. */
+    String lengthen(String stored, Instance instance) {
+        if (!isUrl()) {
+            return stored;
+        }
+        return stored.replace("//*/", "//" + authority(instance) + "/").replace("/**", "/*");
+    }
+
+    /** Returns whether a value leads only to a host that the node at an address may use. */
+    boolean allows(String value, Address node) {
+        if (this == IP) {
+            return Instances.isAllowedHost(value, node);
+        }
+        return !isUrl() || value.isEmpty() || Instances.isAllowedUrl(value, node);
+    }
+
+    private boolean isUrl() {
+        return name().endsWith("_URL");
+    }
+
+    private String authority(Instance instance) {
+        Map<String, String> metadata = this == HOME_URL ? Map.of() : instance.metadata();
+        String host = metadata.getOrDefault(Instance.MANAGEMENT_ADDRESS, instance.host());
+        String port = metadata.getOrDefault("management.port", String.valueOf(instance.port()));
+        return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+    }
+}

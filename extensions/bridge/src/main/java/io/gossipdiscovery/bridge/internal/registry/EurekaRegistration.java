@@ -1,0 +1,174 @@
+package io.gossipdiscovery.bridge.internal.registry;
+
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
+import java.util.stream.Stream;
+
+/**
+ * An instance as Eureka's clients see it. Immutable.
+ *
+ * @param instance has no metadata {@link #MARK}
+ * @param fields has every field
+ */
+public record EurekaRegistration(Instance instance, Map<EurekaField, String> fields) {
+    /**
+     * The metadata that marks a held instance as a client of Eureka's API. Its value has the fields
+     * that are not usual, such as {@code ip=10.0.0.7 t=1767225600000}.
+     */
+    public static final String MARK = "_eureka";
+
+    /** Returns whether a client has registered the instance through Eureka's API, in this site. */
+    public static boolean isMarked(CatalogEntry entry) {
+        return entry.site().isEmpty()
+                && entry.hold().filter(hold -> hold.holding() == Holding.ELSEWHERE).isPresent()
+                && entry.instance().metadata().containsKey(MARK);
+    }
+
+    /** Returns the instance for the catalog, or throws an {@link IllegalArgumentException}. */
+    public Instance pack() {
+        StringJoiner mark = new StringJoiner(" ");
+        for (EurekaField field : EurekaField.values()) {
+            if (!get(field).equals(field.usual(instance, fields))) {
+                String value = field.shorten(get(field), instance);
+                mark.add(field.key + "=" + value.replace("%", "%25").replace(" ", "%20"));
+            }
+        }
+        Map<String, String> metadata = new HashMap<>(instance.metadata());
+        metadata.put(MARK, mark.toString());
+        return instance.withMetadata(metadata);
+    }
+
+    /** Reverses {@link #pack}. Any other instance gets the usual fields. Never throws. */
+    public static EurekaRegistration unpack(Instance packed) {
+        Map<String, String> metadata = new HashMap<>(packed.metadata());
+        String mark = metadata.remove(MARK);
+        Instance instance = mark == null ? packed : packed.withMetadata(metadata);
+        Map<String, String> stored = new HashMap<>();
+        for (String pair : (mark == null ? "" : mark).split(" ")) {
+            String[] parts = pair.split("=", 2);
+            if (parts.length == 2) {
+                stored.put(parts[0], parts[1].replace("%20", " ").replace("%25", "%"));
+            }
+        }
+        Map<EurekaField, String> fields = new EnumMap<>(EurekaField.class);
+        for (EurekaField field : EurekaField.values()) {
+            String value = stored.get(field.key);
+            fields.put(
+                    field,
+                    value == null
+                            ? field.usual(instance, fields)
+                            : field.lengthen(value, instance));
+        }
+        return new EurekaRegistration(instance, fields);
+    }
+
+    /**
+     * Returns this registration with the usual value in place of each IP address or URL that the
+     * node would not accept as the host of an instance. The usual values lead to the instance's own
+     * host, which the node has checked.
+     */
+    public EurekaRegistration withAllowedAddresses(Address node) {
+        Map<EurekaField, String> allowed = new EnumMap<>(EurekaField.class);
+        for (EurekaField field : EurekaField.values()) {
+            String value = get(field);
+            String usual = field.usual(instance, allowed);
+            allowed.put(field, value.equals(usual) || field.allows(value, node) ? value : usual);
+        }
+        return new EurekaRegistration(instance, allowed);
+    }
+
+    public Instance.Key key() {
+        return instance.key();
+    }
+
+    public String get(EurekaField field) {
+        return fields.getOrDefault(field, "");
+    }
+
+    /** Returns a field as a number, or 0 if it is none. */
+    public long number(EurekaField field) {
+        try {
+            return Long.parseLong(get(field));
+        } catch (NumberFormatException e) {
+            return 0;
+        }
+    }
+
+    /** Returns whether the client at one address has made this registration after another one. */
+    boolean isNewerThan(EurekaRegistration other) {
+        return other.number(EurekaField.DIRTY) != 0
+                && number(EurekaField.DIRTY) > other.number(EurekaField.DIRTY)
+                && instance.host().equals(other.instance.host())
+                && instance.port() == other.instance.port();
+    }
+
+    /**
+     * Returns whether a client whose heartbeat has this {@link EurekaField#DIRTY} must register
+     * again.
+     */
+    boolean isOutdated(long dirty) {
+        long known = number(EurekaField.DIRTY);
+        return instance.status() == InstanceStatus.UNKNOWN || known != 0 && dirty > known;
+    }
+
+    /** Returns the names by which Eureka's clients find the instance. */
+    public List<String> vips() {
+        return Stream.concat(vips(EurekaField.VIP).stream(), vips(EurekaField.SECURE_VIP).stream())
+                .toList();
+    }
+
+    /** Returns the names in {@link EurekaField#VIP} or {@link EurekaField#SECURE_VIP}. */
+    public List<String> vips(EurekaField field) {
+        return Stream.of(get(field).split(","))
+                .map(String::strip)
+                .filter(name -> !name.isEmpty())
+                .toList();
+    }
+
+    /** Returns the status that an operator has set, or UNKNOWN. */
+    public InstanceStatus override() {
+        return status(get(EurekaField.OVERRIDE));
+    }
+
+    /** Returns the status with one of Eureka's names, or UNKNOWN. */
+    public static InstanceStatus status(String name) {
+        return switch (name) {
+            case "UP", "DOWN", "STARTING", "OUT_OF_SERVICE" -> InstanceStatus.valueOf(name);
+            default -> InstanceStatus.UNKNOWN;
+        };
+    }
+
+    public EurekaRegistration with(EurekaField field, String value) {
+        Map<EurekaField, String> changed = new EnumMap<>(fields);
+        changed.put(field, value);
+        return new EurekaRegistration(instance, changed);
+    }
+
+    public EurekaRegistration withStatus(InstanceStatus status, InstanceStatus override) {
+        return new EurekaRegistration(instance.withStatus(status), fields)
+                .with(EurekaField.OVERRIDE, override.name());
+    }
+
+    /**
+     * Returns this registration with the override of an earlier one. As in Eureka, an override does
+     * not hide that a client is starting or down.
+     */
+    EurekaRegistration after(EurekaRegistration earlier) {
+        InstanceStatus override =
+                earlier.override() == InstanceStatus.UNKNOWN ? override() : earlier.override();
+        boolean isRunning =
+                instance.status() == InstanceStatus.UP
+                        || instance.status() == InstanceStatus.OUT_OF_SERVICE;
+        boolean isOverridden = isRunning && override != InstanceStatus.UNKNOWN;
+        return withStatus(isOverridden ? override : instance.status(), override);
+    }
+}

@@ -1,0 +1,96 @@
+package io.gossipdiscovery.bridge.internal.registry;
+
+import io.netty.util.NetUtil;
+import io.netty.util.concurrent.DefaultThreadFactory;
+
+import org.jspecify.annotations.Nullable;
+
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Looks host names up in the background. Used on the event loop. */
+public final class HostNameCache implements AutoCloseable {
+    /** Maximum number of names. At the limit, the one that was not used lately is forgotten. */
+    private static final int MAX_NAMES = 8192;
+
+    /** Maximum number of look-ups at a time. Their threads run only while there is work. */
+    private static final int THREADS = 4;
+
+    /** Age of an answer at which its next use starts another look-up. */
+    private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(60);
+
+    private final Map<String, Name> names = new LinkedHashMap<>(16, 0.75f, true);
+    private final AtomicLong version = new AtomicLong();
+    private final ThreadPoolExecutor threads =
+            new ThreadPoolExecutor(
+                    THREADS,
+                    THREADS,
+                    5,
+                    TimeUnit.SECONDS,
+                    new ArrayBlockingQueue<>(MAX_NAMES),
+                    new DefaultThreadFactory("gossip-bridge-names", true),
+                    new ThreadPoolExecutor.DiscardPolicy());
+
+    private static final class Name {
+        long askedNanos;
+        volatile @Nullable InetAddress address;
+    }
+
+    public HostNameCache() {
+        threads.allowCoreThreadTimeOut(true);
+    }
+
+    /** Returns the last known address of a name or an IP address, or null. Does not block. */
+    public @Nullable InetAddress address(String host) {
+        InetAddress literal = literal(host);
+        if (literal != null) {
+            return literal;
+        }
+        long now = System.nanoTime();
+        boolean isNew = !names.containsKey(host);
+        Name name = names.computeIfAbsent(host, any -> new Name());
+        if (isNew || now - name.askedNanos > REFRESH_NANOS) {
+            name.askedNanos = now;
+            threads.execute(() -> lookUp(host, name));
+        }
+        if (names.size() > MAX_NAMES) {
+            names.remove(names.keySet().iterator().next());
+        }
+        return name.address;
+    }
+
+    /** Returns the address if the text is an IP address, or else null. */
+    static @Nullable InetAddress literal(String text) {
+        return NetUtil.createInetAddressFromIpAddressString(text);
+    }
+
+    /** Returns a number that grows when a name gets another address. */
+    public long version() {
+        return version.get();
+    }
+
+    private void lookUp(String host, Name name) {
+        try {
+            List<InetAddress> all = List.of(InetAddress.getAllByName(host));
+            InetAddress last = name.address;
+            if (last == null || !all.contains(last)) {
+                name.address = all.get(0);
+                version.incrementAndGet();
+            }
+        } catch (UnknownHostException e) {
+            // The last address stays: the name of a container ends with the container.
+        }
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownNow();
+    }
+}

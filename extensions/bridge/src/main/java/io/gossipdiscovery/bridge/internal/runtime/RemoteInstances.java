@@ -1,0 +1,34 @@
+package io.gossipdiscovery.bridge.internal.runtime;
+
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.spi.node.ClientView;
+
+import java.util.LinkedHashSet;
+import java.util.Set;
+
+/** What all APIs do with the instances of other sites. */
+public final class RemoteInstances {
+    private RemoteInstances() {}
+
+    /** Returns the listed services, and the imports that the catalog does not list. */
+    public static Set<String> withUnlisted(Catalog catalog) {
+        Set<String> names = new LinkedHashSet<>(catalog.services());
+        catalog.sites().forEach(site -> names.addAll(site.services()));
+        return names;
+    }
+
+    /** Returns an instance with the id and the metadata of its {@link ClientView}. */
+    public static Instance shown(String askedName, Instance instance) {
+        if (instance.site().isEmpty()) {
+            return instance;
+        }
+        ClientView view = ClientView.of(askedName, instance);
+        Instance named = instance.withId(view.id());
+        try {
+            return named.withMetadata(view.metadata());
+        } catch (IllegalArgumentException e) {
+            return named; // its metadata is full
+        }
+    }
+}

@@ -1,0 +1,118 @@
+package io.gossipdiscovery.bridge.internal.runtime;
+
+import io.gossipdiscovery.bridge.Api;
+import io.gossipdiscovery.bridge.BridgeSettingException;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.SingleThreadEventLoop;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.util.NetUtil;
+import io.netty.util.concurrent.DefaultThreadFactory;
+
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Opens the ports of a bridge. They close with its event loop. Do not call it on that loop. */
+public final class ServerPorts {
+    private ServerPorts() {}
+
+    /**
+     * Reads {@code PORT} for loopback, or {@code HOST:PORT}.
+     *
+     * @throws BridgeSettingException if the text is neither
+     */
+    public static InetSocketAddress parse(String setting, String text, int usualPort) {
+        String address = text.strip();
+        try {
+            if (address.matches("\\d+")) {
+                return new InetSocketAddress(
+                        InetAddress.getLoopbackAddress(), Integer.parseInt(address));
+            }
+            URI uri = new URI("//" + address).parseServerAuthority();
+            InetSocketAddress parsed = new InetSocketAddress(uri.getHost(), uri.getPort());
+            if (!parsed.isUnresolved() && address.equals(uri.getHost() + ":" + uri.getPort())) {
+                return parsed;
+            }
+        } catch (URISyntaxException | IllegalArgumentException e) {
+            // see below
+        }
+        throw new BridgeSettingException(
+                "{%s} is '%s'. Write a port such as %d for this machine only, or an address of this machine and a port such as 0.0.0.0:%3$d."
+                        .formatted(setting, address, usualPort));
+    }
+
+    /** Creates an event loop with one daemon thread, whose channels close with it. */
+    @SuppressWarnings("deprecation") // Netty 4.1 lacks the replacement
+    public static EventLoopGroup newLoop(String name) {
+        EventLoopGroup thread =
+                new io.netty.channel.nio.NioEventLoopGroup(1, new DefaultThreadFactory(name, true));
+        SingleThreadEventLoop loop = (SingleThreadEventLoop) thread.next();
+        // Netty 4.2 leaves its channels open if the loop is running a task when it is shut down.
+        loop.addShutdownHook(
+                () -> {
+                    List<Channel> channels = new ArrayList<>();
+                    loop.registeredChannelsIterator().forEachRemaining(channels::add);
+                    channels.forEach(Channel::close);
+                });
+        return thread;
+    }
+
+    /** Listens by TCP and returns the address. */
+    public static InetSocketAddress listen(
+            Api api, InetSocketAddress address, EventLoop loop, Consumer<Channel> accepted) {
+        return await(api, address, bind(address, loop, accepted));
+    }
+
+    /** Begins to listen by TCP. */
+    public static ChannelFuture bind(
+            InetSocketAddress address, EventLoop loop, Consumer<Channel> accepted) {
+        ServerBootstrap server =
+                new ServerBootstrap()
+                        .group(loop)
+                        .channel(NioServerSocketChannel.class)
+                        .childOption(ChannelOption.TCP_NODELAY, true)
+                        .childHandler(
+                                new ChannelInitializer<>() {
+                                    @Override
+                                    protected void initChannel(Channel channel) {
+                                        accepted.accept(channel);
+                                    }
+                                });
+        return server.bind(address);
+    }
+
+    /**
+     * Waits until a port is open, and returns its address.
+     *
+     * @throws BridgeSettingException if it cannot be opened
+     */
+    public static InetSocketAddress await(Api api, InetSocketAddress address, ChannelFuture bind) {
+        return await("The bridge", api.toString(), address, bind);
+    }
+
+    /** Does the same for any server. The error names it and its setting. */
+    public static InetSocketAddress await(
+            String server, String setting, InetSocketAddress address, ChannelFuture bind) {
+        if (!bind.awaitUninterruptibly().isSuccess()) {
+            throw new BridgeSettingException(
+                    "%s cannot listen at %s: %s. Set {%s} to a free port of this machine."
+                            .formatted(server, text(address), bind.cause().getMessage(), setting));
+        }
+        int port = ((InetSocketAddress) bind.channel().localAddress()).getPort();
+        return new InetSocketAddress(address.getAddress(), port);
+    }
+
+    public static String text(InetSocketAddress address) {
+        return NetUtil.toSocketAddressString(address);
+    }
+}

@@ -1,0 +1,81 @@
+package io.gossipdiscovery.bridge.internal.runtime;
+
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.routing.Route;
+import io.gossipdiscovery.routing.Router;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
+
+/**
+ * The further names by which clients find a service: Consul's tags, or Eureka's VIP addresses. A
+ * remote instance inherits those that all local ones have. They stay known after the last local one
+ * has ended. Not thread-safe.
+ */
+public final class ServiceAliases {
+    /** Maximum number of services. At the limit, the one that was not used lately is forgotten. */
+    private static final int MAX_SERVICES = 4096;
+
+    private record Names(Route route, List<String> common) {}
+
+    private final Router here = Router.create().withoutFailOver();
+    private final Map<String, Names> services = new LinkedHashMap<>(16, 0.75f, true);
+    private final Function<Instance, List<String>> namesOf;
+    private long catalogVersion = -1;
+
+    public ServiceAliases(Function<Instance, List<String>> namesOf) {
+        this.namesOf = namesOf;
+    }
+
+    /** Call it after each change of the catalog. */
+    public void update(Catalog catalog) {
+        if (catalog.version() <= catalogVersion || catalog.sites().isEmpty()) {
+            return;
+        }
+        catalogVersion = catalog.version();
+        for (String service : catalog.services()) {
+            String key = service.toLowerCase(Locale.ROOT);
+            Route route = here.route(catalog, key, 0);
+            Names last = services.get(key);
+            if (last == null || last.route != route) {
+                remember(key, route);
+            }
+        }
+    }
+
+    private void remember(String service, Route route) {
+        List<Instance> local =
+                (route.entries().isEmpty() ? route.leftOut().keySet() : route.entries())
+                        .stream()
+                                .filter(it -> it.site().isEmpty())
+                                .map(CatalogEntry::instance)
+                                .toList();
+        if (local.isEmpty()) {
+            return;
+        }
+        List<String> common = new ArrayList<>(namesOf.apply(local.get(0)));
+        local.forEach(it -> common.retainAll(namesOf.apply(it)));
+        services.put(service, new Names(route, List.copyOf(common)));
+        if (services.size() > MAX_SERVICES) {
+            services.remove(services.keySet().iterator().next());
+        }
+    }
+
+    /**
+     * Returns the further names of an instance. An import has none if the client has asked for a
+     * name such as {@code orders--us}.
+     */
+    public List<String> of(String askedName, CatalogEntry entry) {
+        if (entry.site().isEmpty()) {
+            return namesOf.apply(entry.instance());
+        }
+        Names names = services.get(askedName.toLowerCase(Locale.ROOT));
+        return names == null ? List.of() : names.common;
+    }
+}

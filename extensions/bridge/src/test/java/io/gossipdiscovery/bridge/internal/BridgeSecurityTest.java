@@ -1,0 +1,214 @@
+package io.gossipdiscovery.bridge.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.bridge.Api;
+import io.gossipdiscovery.bridge.Bridge;
+import io.gossipdiscovery.bridge.BridgeConfig;
+import io.gossipdiscovery.bridge.BridgeSettingException;
+import io.gossipdiscovery.bridge.internal.access.Tokens;
+import io.gossipdiscovery.config.GossipConfig;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.util.Base64;
+import java.util.List;
+
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+
+class BridgeSecurityTest {
+    private static final String TOKEN = "secret-0123456789";
+
+    @TempDir Path folder;
+
+    @ParameterizedTest
+    @EnumSource
+    void aBarePortIsLoopbackAndAnyOtherAddressNeedsProtection(Api api) {
+        assertThat(BridgeConfig.create().ports()).isEmpty();
+        assertThat(
+                        BridgeConfig.create()
+                                .withPort(api, "8761")
+                                .ports()
+                                .get(api)
+                                .getAddress()
+                                .isLoopbackAddress())
+                .isTrue();
+        BridgeConfig exposed = BridgeConfig.create().withPort(api, "0.0.0.0:0");
+
+        BridgeSettingException error =
+                catchThrowableOfType(
+                        BridgeSettingException.class, () -> new BridgeSecurity(exposed));
+
+        assertThat(error.getMessage(name -> "--" + name))
+                .startsWith("--" + api + " is 0.0.0.0:0")
+                .endsWith("add " + api + " to --open.");
+        new BridgeSecurity(exposed.withOpen(List.of(api)));
+    }
+
+    @Test
+    void neitherTokensNorAnotherOpenPortProtectDns() throws IOException {
+        BridgeConfig config =
+                BridgeConfig.create()
+                        .withPort(Api.EUREKA, "0.0.0.0:0")
+                        .withPort(Api.DNS, "[::]:0")
+                        .withOpen(List.of(Api.EUREKA))
+                        .withTokenFile(tokens(TOKEN + " read"));
+
+        assertThatThrownBy(() -> new BridgeSecurity(config))
+                .hasMessageContaining("DNS has no tokens");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "70000",
+                "-1",
+                ":8761",
+                "localhost",
+                "http://localhost:8761",
+                "localhost:1/eureka"
+            })
+    void aWrongAddressNamesItsSetting(String address) {
+        assertThatThrownBy(() -> BridgeConfig.create().withPort(Api.CONSUL, address))
+                .isInstanceOf(BridgeSettingException.class)
+                .hasMessageStartingWith("consul is '" + address + "'");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "# none",
+                "secret read",
+                TOKEN,
+                TOKEN + " write a",
+                TOKEN + " register",
+                "read " + TOKEN
+            })
+    void aWrongTokenFileIsRefusedWithoutShowingAToken(String text) throws IOException {
+        Path file = tokens(text);
+
+        assertThatThrownBy(() -> new Tokens(file))
+                .hasMessageContaining("token-file")
+                .hasMessageNotContaining("secret");
+    }
+
+    @Test
+    void aChangedTokenFileCountsUnlessItIsWrong() throws IOException {
+        Tokens tokens = new Tokens(tokens(TOKEN + " read"));
+        tokens("half a li");
+        tokens.reload();
+        assertThat(tokens.find(TOKEN)).isNotNull();
+
+        tokens(TOKEN + "-2 read");
+        tokens.reload();
+
+        assertThat(tokens.find(TOKEN)).isNull();
+        assertThat(tokens.find(TOKEN + "-2")).isNotNull();
+    }
+
+    @Test
+    void aPortThatIsInUseStopsTheStart() throws IOException {
+        try (GossipDiscovery node = node();
+                ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            BridgeConfig config =
+                    BridgeConfig.create().withPort(Api.CONSUL, "" + other.getLocalPort());
+
+            assertThatThrownBy(() -> Bridge.start(node, config))
+                    .hasMessageContaining("Set consul to a free port");
+        }
+    }
+
+    @Test
+    void withACertificateThePortsSpeakOnlyTls() throws Exception {
+        KeyStore store = makeCertificate();
+        BridgeConfig config =
+                BridgeConfig.create()
+                        .withPort(Api.PROMETHEUS, "0")
+                        .withTokenFile(tokens(TOKEN + " read"))
+                        .withTls(
+                                pem("CERTIFICATE", store.getCertificate("a").getEncoded()),
+                                pem(
+                                        "PRIVATE KEY",
+                                        store.getKey("a", TOKEN.toCharArray()).getEncoded()));
+        TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+        trust.init(store);
+        SSLContext tls = SSLContext.getInstance("TLS");
+        tls.init(null, trust.getTrustManagers(), null);
+        HttpClient client = HttpClient.newBuilder().sslContext(tls).build();
+
+        try (GossipDiscovery node = node();
+                Bridge bridge = Bridge.start(node, config)) {
+            String url =
+                    "://127.0.0.1:"
+                            + bridge.addresses().get(Api.PROMETHEUS).getPort()
+                            + "/prometheus";
+
+            assertThat(status(client, "https" + url)).isEqualTo(401);
+            assertThatThrownBy(() -> status(client, "http" + url)).isInstanceOf(IOException.class);
+        }
+    }
+
+    private static int status(HttpClient client, String url) throws Exception {
+        return client.send(
+                        HttpRequest.newBuilder(URI.create(url)).build(),
+                        HttpResponse.BodyHandlers.discarding())
+                .statusCode();
+    }
+
+    private KeyStore makeCertificate() throws Exception {
+        Path file = folder.resolve("keys.p12");
+        String keytool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
+        new ProcessBuilder(
+                        keytool,
+                        "-genkeypair",
+                        "-alias",
+                        "a",
+                        "-keyalg",
+                        "EC",
+                        "-dname",
+                        "CN=bridge",
+                        "-ext",
+                        "san=ip:127.0.0.1",
+                        "-storepass",
+                        TOKEN,
+                        "-keystore",
+                        file.toString())
+                .start()
+                .waitFor();
+        return KeyStore.getInstance(file.toFile(), TOKEN.toCharArray());
+    }
+
+    private Path pem(String kind, byte[] bytes) throws IOException {
+        String text =
+                "-----BEGIN %s-----\n%s\n-----END %1$s-----\n"
+                        .formatted(kind, Base64.getMimeEncoder().encodeToString(bytes));
+        return Files.writeString(folder.resolve(kind), text);
+    }
+
+    private Path tokens(String text) throws IOException {
+        return Files.writeString(folder.resolve("tokens"), text);
+    }
+
+    private static GossipDiscovery node() {
+        return GossipDiscovery.start(GossipConfig.local().bind("127.0.0.1", 0));
+    }
+}

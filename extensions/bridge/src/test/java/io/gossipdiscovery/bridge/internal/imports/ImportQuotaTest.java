@@ -1,0 +1,98 @@
+package io.gossipdiscovery.bridge.internal.imports;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.SiteLink;
+
+import org.junit.jupiter.api.Test;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+class ImportQuotaTest {
+    private final ImportQuota quota = new ImportQuota();
+
+    /** Divides the room for the services s0, s1 and so on, which have these sizes. */
+    private ImportQuota.Share divide(String site, Set<Instance.Key> before, int... sizes) {
+        Map<String, List<Instance>> services = new LinkedHashMap<>();
+        for (int size : sizes) {
+            String name = "s" + services.size();
+            services.put(
+                    name,
+                    IntStream.range(0, size)
+                            .mapToObj(
+                                    i ->
+                                            Instance.of(name, "i" + i, "host", 80)
+                                                    .withRemote(
+                                                            new Instance.Remote(
+                                                                    site, true, false, 0)))
+                            .toList());
+        }
+        return quota.divide(site, services, before, List.of());
+    }
+
+    @Test
+    void theLastServicesAreLeftOutFirst() {
+        ImportQuota.Share before = divide("us", Set.of(), 1000, 500, 500);
+        ImportQuota.Share after = divide("us", before.imports().keySet(), 1100, 500, 500);
+
+        assertThat(before.leftOut()).isEmpty();
+        assertThat(after.leftOut()).containsExactly("s2");
+        assertThat(after.imports()).hasSize(1600);
+    }
+
+    @Test
+    void aSiteThatTakesAllFreeRoomPushesNothingOut() {
+        Set<Instance.Key> before = divide("ap", Set.of(), 24, 24).imports().keySet();
+
+        assertThat(divide("us", Set.of(), 2001).leftOut()).containsExactly("s0");
+        assertThat(divide("us", Set.of(), 2000).imports()).hasSize(2000);
+        ImportQuota.Share grown = divide("ap", before, 25, 24, 1);
+
+        assertThat(grown.imports().keySet()).isEqualTo(before);
+        assertThat(grown.leftOut()).containsExactly("s0", "s2");
+        quota.free("us");
+        assertThat(divide("ap", before, 25, 24, 1).leftOut()).isEmpty();
+    }
+
+    @Test
+    void aNodeCanHoldAShareAndThenTheLongestRecords() {
+        List<String> sites = IntStream.range(0, 64).mapToObj(i -> "s".repeat(30) + i).toList();
+        Map<String, List<Instance>> services = new LinkedHashMap<>();
+        for (int i = 0; i < 2000; i++) {
+            Instance it =
+                    Instance.of("s" + i, "id", "host", 65535)
+                            .withRemote(new Instance.Remote(sites.get(0), true, false, 0));
+            services.put("s" + i, List.of(it.withMetadata(Map.of("a", "ä".repeat(100)))));
+        }
+        ImportQuota.Share share =
+                new ImportQuota().divide(sites.get(0), services, Set.of(), List.of());
+
+        assertThat(share.imports()).hasSizeBetween(1500, 1999);
+        try (GossipDiscovery node = GossipDiscovery.start(GossipConfig.local())) {
+            share.imports().values().forEach(it -> node.held().hold(it, Holding.ELSEWHERE));
+            for (String site : sites) {
+                node.held()
+                        .announce(
+                                new SiteLink(
+                                        "h".repeat(32),
+                                        site,
+                                        63,
+                                        SiteLink.State.CONNECTING,
+                                        Instant.now(),
+                                        Duration.ofSeconds(1),
+                                        "p".repeat(300)));
+            }
+            assertThat(node.held().all()).hasSameSizeAs(share.imports().values());
+        }
+    }
+}

@@ -1,0 +1,154 @@
+package io.gossipdiscovery.cli.internal;
+
+import io.gossipdiscovery.NodeReader;
+import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.config.SeedSource;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.spi.node.SeedLists;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.SocketTimeoutException;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+
+/** Asks the nodes of a cluster. */
+public final class ClusterClient {
+    /** The environment variable with the keys. */
+    public static final String KEY_VARIABLE = "GOSSIP_DISCOVERY_SECURITY_KEY";
+
+    /** Maximum number of nodes that are asked at the same time. */
+    private static final int THREADS = 32;
+
+    private final GossipConfig config;
+    private final NodeReader reader;
+    private final SeedSource seeds;
+
+    /** Nodes that answered or were named in an answer. The last one that answered is first. */
+    private final Set<Address> known = new LinkedHashSet<>();
+
+    /**
+     * Asks no node yet.
+     *
+     * @throws IllegalArgumentException if a seed or a key is invalid
+     */
+    public ClusterClient(GossipConfig config) {
+        this.config = config;
+        reader = new NodeReader(config);
+        seeds = SeedLists.of(config.seeds(), List.of());
+    }
+
+    public GossipConfig config() {
+        return config;
+    }
+
+    /** A question to one node. */
+    public interface Question<T> {
+        T ask(NodeReader reader, Address node) throws IOException;
+    }
+
+    /**
+     * Returns the view of the first node that answers. Begins with the one that answered before.
+     */
+    public ClusterView view() throws NoAnswerException {
+        Set<Address> candidates = new LinkedHashSet<>(known);
+        candidates.addAll(seeds.resolve());
+        NoAnswerException failure = null;
+        for (Address node : candidates) {
+            try {
+                ClusterView view = view(node);
+                known.clear();
+                known.add(node);
+                known.addAll(view.live());
+                return view;
+            } catch (NoAnswerException e) {
+                // Most default ports refuse connections. Any other failure is more useful.
+                if (failure == null || failure.isRefused() && !e.isRefused()) {
+                    failure = e;
+                }
+            }
+        }
+        throw failure != null
+                ? failure
+                : new NoAnswerException(
+                        "Found no address for "
+                                + String.join(", ", config.seeds())
+                                + ". Is the name correct?",
+                        null);
+    }
+
+    /** Returns the view of a given node. */
+    public ClusterView view(Address node) throws NoAnswerException {
+        try {
+            return new ClusterView(node, reader.members(node));
+        } catch (NodeReader.VersionConflictException e) {
+            throw new NoAnswerException(e.getMessage() + ".", e);
+        } catch (IOException e) {
+            throw new NoAnswerException("No node answers at " + node + ": " + explain(e), e);
+        }
+    }
+
+    /** Asks several nodes at the same time. Leaves out those that do not answer. */
+    public <T> SortedMap<Address, T> ask(Collection<Address> nodes, Question<T> question)
+            throws InterruptedException {
+        ExecutorService threads = Executors.newFixedThreadPool(THREADS);
+        try {
+            Map<Address, Future<T>> pending = new TreeMap<>();
+            for (Address node : nodes) {
+                pending.put(node, threads.submit(() -> question.ask(reader, node)));
+            }
+            SortedMap<Address, T> answers = new TreeMap<>();
+            for (Map.Entry<Address, Future<T>> entry : pending.entrySet()) {
+                try {
+                    answers.put(entry.getKey(), entry.getValue().get());
+                } catch (ExecutionException e) {
+                    if (!(e.getCause() instanceof IOException)) {
+                        throw new IllegalStateException(e.getCause());
+                    }
+                }
+            }
+            return answers;
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    private static String explain(IOException failure) {
+        if (failure instanceof NodeReader.WrongKeyException) {
+            return "it has another key or cluster name. Set "
+                    + KEY_VARIABLE
+                    + " or --key-file, and --cluster.";
+        }
+        if (failure instanceof ConnectException) {
+            return "connection refused. Does the application run, and is its port open? To ask"
+                    + " another node, use --seed.";
+        }
+        return failure instanceof SocketTimeoutException
+                ? "no reply. Does a firewall block the port?"
+                : failure.getMessage() + ". Check the port and --cluster.";
+    }
+
+    /** No node answered. The message says why, and what to do. */
+    public static final class NoAnswerException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        private NoAnswerException(String message, @Nullable IOException cause) {
+            super(message, cause);
+        }
+
+        private boolean isRefused() {
+            return getCause() instanceof ConnectException;
+        }
+    }
+}

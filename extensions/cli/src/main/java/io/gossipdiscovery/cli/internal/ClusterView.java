@@ -1,0 +1,192 @@
+package io.gossipdiscovery.cli.internal;
+
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.Site;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.routing.FailOver;
+import io.gossipdiscovery.routing.Route;
+import io.gossipdiscovery.routing.Router;
+import io.gossipdiscovery.spi.node.ClientView;
+import io.gossipdiscovery.spi.node.NodeReports;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** What one node knows about the cluster. */
+public record ClusterView(Address node, List<Member> members) {
+
+    public Catalog catalog() {
+        return NodeReports.catalogOf(members);
+    }
+
+    /** Returns what a caller would call if it had no filters and had seen no failures. */
+    public static Route route(Catalog catalog, String service) {
+        return Router.create().route(catalog, service, 0);
+    }
+
+    /** Returns the entries of a route without those that do not reply. */
+    public static List<CatalogEntry> replying(Route route) {
+        return route.entries().stream().filter(it -> it.status() == MemberStatus.ALIVE).toList();
+    }
+
+    /** Returns whether the service has instances, and none of them replies. */
+    private static boolean isSilent(Catalog catalog, String service) {
+        List<CatalogEntry> all = catalog.all(service);
+        return !all.isEmpty() && all.stream().noneMatch(it -> it.status() == MemberStatus.ALIVE);
+    }
+
+    /**
+     * Returns whether no instance of the service works, not even one without a port. Fail-over does
+     * not count.
+     */
+    public static boolean isDown(Catalog catalog, String service) {
+        Router router = Router.create().withInstancesWithoutPort().withoutFailOver();
+        return replying(router.route(catalog, service, 0)).isEmpty();
+    }
+
+    /** Returns a text such as "orders: 2 of 6 here, 67 % of calls go to us", if calls leave. */
+    public static Optional<String> failOverText(Catalog catalog, String service) {
+        Route route = route(catalog, service);
+        String how = route.isFallback() ? " as a last resort" : "";
+        return route.failOver().map(it -> service + ": " + it.text() + how);
+    }
+
+    /** Returns the names of all imported services, such as {@code orders--us}. */
+    public static List<String> imported(Catalog catalog) {
+        return catalog.sites().stream().flatMap(site -> site.services().stream()).toList();
+    }
+
+    /** Returns the addresses of all members that are alive or suspect. */
+    public List<Address> live() {
+        return members.stream()
+                .filter(member -> member.status().isLive())
+                .map(member -> member.id().address())
+                .toList();
+    }
+
+    /**
+     * Finds a member by its address, or by the id, name or address of one of its instances. Prefers
+     * a live member, and then the one that started last.
+     */
+    public Optional<Member> find(String text) {
+        return members.stream()
+                .filter(
+                        member ->
+                                isAt(member.id(), text)
+                                        || member.instances().stream()
+                                                .anyMatch(instance -> isNamed(instance, text)))
+                .max(
+                        Comparator.comparing((Member member) -> member.status().isLive())
+                                .thenComparingLong(member -> member.id().generation()));
+    }
+
+    /** Finds a held instance of this site by its id, name or address. */
+    public Optional<CatalogEntry> findHeld(String text) {
+        Catalog catalog = catalog();
+        return catalog.services().stream()
+                .flatMap(service -> catalog.all(service).stream())
+                .filter(entry -> entry.isHeld() && entry.site().isEmpty())
+                .filter(entry -> isNamed(entry.instance(), text))
+                .findFirst();
+    }
+
+    /**
+     * Finds an instance of another site by its id, its id with the site, its name or its address.
+     */
+    public Optional<CatalogEntry> findImport(String text) {
+        Catalog catalog = catalog();
+        return imported(catalog).stream()
+                .flatMap(name -> catalog.all(name).stream())
+                .filter(
+                        entry ->
+                                isNamed(entry.instance(), text)
+                                        || text.equals(
+                                                ClientView.of(
+                                                                entry.instance().service(),
+                                                                entry.instance())
+                                                        .id()))
+                .findFirst();
+    }
+
+    /** Returns the status of each member, instance and site as text, to compare two views. */
+    public SortedMap<String, String> facts() {
+        SortedMap<String, String> facts = new TreeMap<>();
+        for (Member member : members) {
+            facts.put("node " + member.id().address(), text(member.status()));
+        }
+        Catalog catalog = catalog();
+        for (Site site : catalog.sites()) {
+            List<String> parts = new ArrayList<>(site.problems());
+            parts.add(0, text(site.state()));
+            facts.put("site " + site.name(), String.join(", ", parts));
+        }
+        Set<String> services = new HashSet<>(catalog.services());
+        services.addAll(imported(catalog));
+        for (String service : services) {
+            if (!catalog.remote(service).isEmpty()) {
+                facts.put(
+                        "service " + service,
+                        route(catalog, service)
+                                .failOver()
+                                .map(FailOver::text)
+                                .orElse("no calls leave this site"));
+            }
+            for (CatalogEntry entry : catalog.all(service)) {
+                // A site that falls silent is one change, and not one for each import.
+                String status =
+                        entry.site().isEmpty() ? status(entry) : text(entry.instance().status());
+                String version = entry.instance().version();
+                facts.put(
+                        "instance " + entry.instance().name() + " at " + address(entry.instance()),
+                        status + (version.isEmpty() ? "" : ", version " + version));
+            }
+        }
+        return facts;
+    }
+
+    /** Returns what to say about a service that is down. */
+    public static String downText(Catalog catalog, String service) {
+        String here = catalog.remote(service).isEmpty() ? "" : " here";
+        return service
+                + ": 0 up"
+                + here
+                + (isSilent(catalog, service) ? ", no instance replies" : "");
+    }
+
+    public static String address(Instance instance) {
+        boolean isV6 = instance.host().contains(":");
+        return (isV6 ? "[" + instance.host() + "]" : instance.host()) + ":" + instance.port();
+    }
+
+    /** Returns the status of an instance for callers, such as {@code up} or {@code draining}. */
+    public static String status(CatalogEntry entry) {
+        return text(
+                entry.status() != MemberStatus.ALIVE ? entry.status() : entry.instance().status());
+    }
+
+    public static String text(Enum<?> value) {
+        return value.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+
+    static boolean isAt(NodeId node, String text) {
+        return DefaultPort.withPort(text).equals(node.address().toString());
+    }
+
+    static boolean isNamed(Instance instance, String text) {
+        return text.equals(instance.id())
+                || text.equals(instance.name())
+                || text.equals(address(instance));
+    }
+}

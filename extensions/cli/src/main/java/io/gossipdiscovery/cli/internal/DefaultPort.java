@@ -1,0 +1,44 @@
+package io.gossipdiscovery.cli.internal;
+
+import io.gossipdiscovery.model.Address;
+
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** Completes addresses with the default port of a node. */
+public final class DefaultPort {
+    public static final int FIRST = 7946;
+    public static final int LAST = 7955;
+    private static final String DNS = "dns:";
+
+    private DefaultPort() {}
+
+    /** Returns the addresses that nodes on this machine take by default. */
+    public static List<String> local() {
+        return at(Address.of("127.0.0.1", FIRST));
+    }
+
+    /** Returns the default ports at an IP address. */
+    public static List<String> at(Address host) {
+        return IntStream.rangeClosed(FIRST, LAST)
+                .mapToObj(port -> host.withPort(port).toString())
+                .toList();
+    }
+
+    /** Turns a seed in a form of the starter, or a host alone, into a form of the core. */
+    public static String seed(String given) {
+        String text = given.strip();
+        if (text.startsWith("srv:") || text.startsWith("file:")) {
+            return text;
+        }
+        return withPort(text.startsWith(DNS) ? text.substring(DNS.length()) : text);
+    }
+
+    /** Adds the default port to a host without one. */
+    public static String withPort(String text) {
+        if (!text.startsWith("[") && text.indexOf(':') != text.lastIndexOf(':')) {
+            return "[" + text + "]:" + FIRST;
+        }
+        return text.endsWith("]") || !text.contains(":") ? text + ":" + FIRST : text;
+    }
+}
