@@ -7,21 +7,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.LinkNode;
+import io.gossipdiscovery.bridge.internal.SitesText;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings.LinkSettings;
 import io.gossipdiscovery.bridge.internal.registry.Nodes;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.autoconfigure.GossipDiscoveryAutoConfiguration;
+import io.gossipdiscovery.spring.autoconfigure.GossipSettingsCheckAutoConfiguration;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
@@ -186,5 +191,23 @@ class GossipLinksTest {
                                         .rootCause()
                                         .hasMessageContaining(message)
                                         .hasMessageNotContaining("secret"));
+    }
+
+    /**
+     * The starter has its own list of these names, because it must know them without the bridge.
+     */
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void theStarterKnowsEachSettingOfALink(CapturedOutput output) {
+        new ApplicationContextRunner()
+                .withConfiguration(
+                        AutoConfigurations.of(GossipSettingsCheckAutoConfiguration.class))
+                .withPropertyValues(
+                        Stream.concat(SitesText.LINK_NAMES.stream(), Stream.of("unheard-of"))
+                                .map(name -> SITES + "links[1]." + name + "=x")
+                                .toArray(String[]::new))
+                .run(context -> assertThat(context).hasNotFailed());
+
+        assertThat(output).containsOnlyOnce("no such setting").contains("unheard-of is ignored");
     }
 }
