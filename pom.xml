@@ -58,9 +58,9 @@
         <!-- Off under a JDK newer than the one we compile for: see the profile at the end. -->
         <warnings.fail>true</warnings.fail>
         <lint>all</lint>
-        <!-- If true, the build neither checks nor makes the Javadoc. -->
-        <maven.javadoc.skip>false</maven.javadoc.skip>
-        <!-- Tests with @Tag("slow") run in .ci/run only. -Dtest.excluded= runs them too. -->
+        <!-- Only the profiles "javadoc" and "release" check and make the Javadoc. -->
+        <maven.javadoc.skip>true</maven.javadoc.skip>
+        <!-- Tests with @Tag("slow") run with ./dev slow. -Dtest.excluded= runs them together with the others. -->
         <test.excluded>slow</test.excluded>
         <!-- The tests on Spring Boot 3 run only with ./dev boot3. -->
         <boot3.skip>true</boot3.skip>
@@ -72,11 +72,13 @@
         <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
         <!-- Most tests are over before the second compiler pays off. The simulator turns it on again. -->
         <test.jit>-XX:TieredStopAtLevel=1</test.jit>
-        <!-- Without nodelay, the JDK's web server needs 40 ms for each call.
+        <!-- The size of the metaspace saves the full collections that loading Spring's classes would cause.
+             Without nodelay, the JDK's web server needs 40 ms for each call.
              slf4j-simple shows only warnings and errors. The last two options
              allow Netty's native code and Mockito's agent on newer JDKs. -->
         <test.jvm>
-            ${test.jit} -XX:+UseSerialGC -Xmx1g -Dsun.net.httpserver.nodelay=true -Dorg.slf4j.simpleLogger.defaultLogLevel=warn
+            ${test.jit} -XX:+UseSerialGC -Xmx1g -XX:MetaspaceSize=256m
+            -Dsun.net.httpserver.nodelay=true -Dorg.slf4j.simpleLogger.defaultLogLevel=warn
             --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading
         </test.jvm>
 
@@ -268,6 +270,7 @@
                     <version>${surefire.version}</version>
                     <configuration>
                         <argLine>${test.jvm}</argLine>
+                        <excludedGroups>${test.excluded}</excludedGroups>
                         <includes>
                             <include>**/*IT.java</include>
                         </includes>
@@ -501,6 +504,24 @@
         </pluginManagement>
 
         <plugins>
+            <!-- Shortens the output of the build. -->
+            <plugin>
+                <groupId>org.codehaus.mojo</groupId>
+                <artifactId>build-helper-maven-plugin</artifactId>
+                <inherited>false</inherited>
+                <executions>
+                    <execution>
+                        <id>short-output</id>
+                        <phase>validate</phase>
+                        <goals>
+                            <goal>bsh-property</goal>
+                        </goals>
+                        <configuration>
+                            <source>source(new File(project.getBasedir(), ".mvn/progress.bsh").getPath());</source>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-enforcer-plugin</artifactId>
@@ -525,7 +546,7 @@
                     </execution>
                 </executions>
             </plugin>
-            <!-- Mend with `mvn spotless:apply`. -->
+            <!-- Fix violations with ./dev format. -->
             <plugin>
                 <groupId>com.diffplug.spotless</groupId>
                 <artifactId>spotless-maven-plugin</artifactId>
@@ -582,7 +603,7 @@
     </build>
 
     <profiles>
-        <!-- All modules that the demonstration does not need. -->
+        <!-- The further modules of `mvn verify`. The demonstration does not need them. -->
         <profile>
             <id>all</id>
             <activation>
@@ -593,8 +614,6 @@
             <modules>
                 <module>extensions/bom</module>
                 <module>extensions/spring-cloud-bus</module>
-                <module>extensions/spring-boot3-starter</module>
-                <module>extensions/spring-boot3-cloud-bus</module>
                 <module>extensions/grpc</module>
                 <module>extensions/migration</module>
                 <module>extensions/verified-names</module>
@@ -604,10 +623,6 @@
                 <module>extensions/cli</module>
                 <module>testing/simulator</module>
                 <module>testing/fuzzing</module>
-                <module>testing/network-tests</module>
-                <module>testing/integration-tests</module>
-                <module>benchmarks/app</module>
-                <module>benchmarks/runner</module>
             </modules>
         </profile>
         <!-- Starts the demonstration in sample-app: mvn -Ddemo -->
@@ -620,7 +635,6 @@
             </activation>
             <properties>
                 <maven.test.skip>true</maven.test.skip>
-                <maven.javadoc.skip>true</maven.javadoc.skip>
                 <spotless.check.skip>true</spotless.check.skip>
             </properties>
             <build>
@@ -632,6 +646,7 @@
             <id>report</id>
             <properties>
                 <test>SimulationReportTest</test>
+                <test.excluded/>
                 <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
                 <test.jvm>-Xmx6g -Dsim.report=true</test.jvm>
             </properties>
@@ -685,9 +700,46 @@
                 </pluginManagement>
             </build>
         </profile>
-        <!-- Runs the tests on Spring Boot 3: ./dev boot3 -->
+        <!-- Runs only the tests that `mvn verify` leaves out: ./dev slow -->
+        <profile>
+            <id>slow</id>
+            <properties>
+                <groups>slow</groups>
+                <test.excluded/>
+            </properties>
+        </profile>
+        <!-- Checks and makes the Javadoc of the API: ./dev javadoc -->
+        <profile>
+            <id>javadoc</id>
+            <properties>
+                <maven.javadoc.skip>false</maven.javadoc.skip>
+            </properties>
+        </profile>
+        <!-- The starter together with other Spring projects: ./dev integration -->
+        <profile>
+            <id>integration</id>
+            <modules>
+                <module>testing/integration-tests</module>
+            </modules>
+        </profile>
+        <!-- Real processes with real network faults: ./dev network -->
+        <profile>
+            <id>network</id>
+            <modules>
+                <module>testing/network-tests</module>
+            </modules>
+        </profile>
+        <!-- Builds the artifacts for Spring Boot 3, for example with: mvn install -DskipTests -Pboot3 -->
         <profile>
             <id>boot3</id>
+            <modules>
+                <module>extensions/spring-boot3-starter</module>
+                <module>extensions/spring-boot3-cloud-bus</module>
+            </modules>
+        </profile>
+        <!-- Runs the tests on Spring Boot 3. Needs the profile "boot3": ./dev boot3 -->
+        <profile>
+            <id>boot3-tests</id>
             <modules>
                 <module>testing/boot3-tests</module>
             </modules>
@@ -709,11 +761,22 @@
                 <module>testing/registry-tests</module>
             </modules>
         </profile>
-
-        <!-- What the benchmarks compare us with, see docs/reference/benchmarks.md. Other builds do not download it. -->
+        <!-- Compiles our own benchmarks, and does not run them. -->
+        <profile>
+            <id>bench-compile</id>
+            <modules>
+                <module>testing/network-tests</module>
+                <module>benchmarks/app</module>
+                <module>benchmarks/runner</module>
+            </modules>
+        </profile>
+        <!-- Runs the benchmarks, see docs/reference/benchmarks.md. Other builds do not download what they compare us with. -->
         <profile>
             <id>bench</id>
             <modules>
+                <module>testing/network-tests</module>
+                <module>benchmarks/app</module>
+                <module>benchmarks/runner</module>
                 <module>benchmarks/peers</module>
                 <module>benchmarks/libraries</module>
             </modules>
@@ -728,7 +791,12 @@
         <!-- `mvn -Prelease deploy` writes what Maven Central asks for to target/release. It uploads nothing, see RELEASING.md. -->
         <profile>
             <id>release</id>
+            <modules>
+                <module>extensions/spring-boot3-starter</module>
+                <module>extensions/spring-boot3-cloud-bus</module>
+            </modules>
             <properties>
+                <maven.javadoc.skip>false</maven.javadoc.skip>
                 <altDeploymentRepository>release::file:${maven.multiModuleProjectDirectory}/target/release</altDeploymentRepository>
                 <deployAtEnd>true</deployAtEnd>
                 <maven.install.skip>true</maven.install.skip>

@@ -77,7 +77,6 @@
                 <configuration>
                     <!-- The tests compare gossip.jar with the original jars of its libraries. -->
                     <classesDirectory>${project.build.outputDirectory}</classesDirectory>
-                    <excludedGroups>${test.excluded}</excludedGroups>
                 </configuration>
             </plugin>
             <plugin>

@@ -182,6 +182,7 @@
                     <skipTests>${boot3.skip}</skipTests>
                     <!-- ProcessedTest needs a JVM in which Spring has not made its proxy classes yet. -->
                     <reuseForks>false</reuseForks>
+                    <forkCount>2</forkCount>
                     <!-- Spring Boot's test support loads Mockito's agent. With class data sharing, the JVM warns about that. -->
                     <argLine>${test.jvm} -Xshare:off</argLine>
                     <systemPropertyVariables>

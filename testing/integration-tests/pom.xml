@@ -17,8 +17,8 @@
 
     <properties>
         <automatic.module.name>io.gossipdiscovery.integration</automatic.module.name>
-        <!-- The tests start about twenty applications and call each HTTP client with each fault, which takes three minutes. Run them with: ./dev integration -->
-        <integration.skip>true</integration.skip>
+        <!-- The tag "slow" leaves a test out of ./dev boot3 only. -->
+        <test.excluded/>
     </properties>
 
     <dependencies>
@@ -165,7 +165,8 @@
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
                     <!-- Ignores -DskipTests, so that these tests can run without the unit tests. -->
-                    <skipTests>${integration.skip}</skipTests>
+                    <skipTests>false</skipTests>
+                    <forkCount>2</forkCount>
                     <systemPropertyVariables>
                         <!-- No name server is asked, also not for the names that must be unknown. -->
                         <jdk.net.hosts.file>${project.basedir}/src/test/resources/hosts</jdk.net.hosts.file>
@@ -174,13 +175,4 @@
             </plugin>
         </plugins>
     </build>
-
-    <profiles>
-        <profile>
-            <id>integration</id>
-            <properties>
-                <integration.skip>false</integration.skip>
-            </properties>
-        </profile>
-    </profiles>
 </project>

@@ -62,4 +62,33 @@
             </plugin>
         </plugins>
     </build>
+
+    <!-- The slow tests of this module need only CPU time, so they have a verb of their own: ./dev simulate -->
+    <profiles>
+        <profile>
+            <id>slow</id>
+            <properties>
+                <skipTests>true</skipTests>
+            </properties>
+        </profile>
+        <profile>
+            <id>simulate</id>
+            <properties>
+                <groups>slow</groups>
+                <test.excluded/>
+            </properties>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-surefire-plugin</artifactId>
+                        <configuration>
+                            <!-- Ignores -DskipTests, so that the tests of the core need not run. -->
+                            <skipTests>false</skipTests>
+                        </configuration>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+    </profiles>
 </project>

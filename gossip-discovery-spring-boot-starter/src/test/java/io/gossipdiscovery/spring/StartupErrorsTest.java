@@ -2,6 +2,7 @@ package io.gossipdiscovery.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import java.net.ServerSocket;
 
 /** Texts that users read if their application does not start. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class StartupErrorsTest {
 
     @ParameterizedTest

@@ -2,6 +2,7 @@ package io.gossipdiscovery.sample;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.SpringApplication;
@@ -11,6 +12,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import java.util.UUID;
 
 /** The sample runs also where it is not announced. */
+@Tag("slow")
 class SampleApplicationTest {
 
     @ParameterizedTest

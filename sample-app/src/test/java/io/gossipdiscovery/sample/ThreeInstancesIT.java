@@ -8,6 +8,7 @@ import io.gossipdiscovery.sample.SampleProcess.Life;
 
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
@@ -21,6 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The promise of the README, with real processes and no configuration. */
+@Tag("slow")
 class ThreeInstancesIT {
     private final SampleInstances instances = new SampleInstances(false);
     private final List<Life> ended = new ArrayList<>();

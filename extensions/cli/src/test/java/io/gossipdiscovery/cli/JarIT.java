@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.bridge.Bridge;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,6 +21,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /** Tests gossip.jar, which contains its libraries. */
+@Tag("slow")
 class JarIT {
     private static final Path JAR = Path.of("target/gossip.jar");
     private static final String THIRD_PARTY = "META-INF/THIRD-PARTY.txt";

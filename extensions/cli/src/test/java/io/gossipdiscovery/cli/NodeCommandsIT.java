@@ -38,6 +38,7 @@ import java.util.Map;
 /** Runs {@code gossip agent} and {@code gossip run} as processes, and sends them signals. */
 @DisabledOnOs(OS.WINDOWS)
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("slow")
 class NodeCommandsIT {
     private static final String KEY = "A".repeat(43) + "=";
 
@@ -204,7 +205,6 @@ class NodeCommandsIT {
     }
 
     @Test
-    @Tag("slow")
     void whatAShellLeavesBehindIsStoppedToo() throws Exception {
         run("--drain 0", "(trap 'echo inner; exit' TERM; " + LOOP + "); echo never");
 
@@ -215,7 +215,6 @@ class NodeCommandsIT {
     }
 
     @Test
-    @Tag("slow")
     @EnabledOnOs(OS.LINUX)
     void theProgramStartsWithNoBlockedSignal() throws Exception {
         assumeTrue(new ProcessBuilder("env", "--default-signal", "true").start().waitFor() == 0);
@@ -226,7 +225,6 @@ class NodeCommandsIT {
     }
 
     @Test
-    @Tag("slow")
     void whatAProgramLeavesBehindAfterItsOwnEndIsStopped() throws Exception {
         // A signal makes `gossip run` look at the processes. The second one is passed on after
         // that.
@@ -246,7 +244,6 @@ class NodeCommandsIT {
     }
 
     @Test
-    @Tag("slow")
     void aProgramThatIgnoresTheSignalIsKilledOnRequest() throws Exception {
         run("--kill-after 0.1", "trap '' TERM; trap 'echo USR2' USR2; " + LOOP);
         signal("USR2");
@@ -258,7 +255,6 @@ class NodeCommandsIT {
     }
 
     @ParameterizedTest
-    @Tag("slow")
     @CsvSource({"./missing, 127", "./pom.xml, 126"})
     void aProgramThatCannotStartHasTheExitCodeOfAShell(String program, int code) throws Exception {
         start("run --service orders --port " + port, "--", program);

@@ -32,6 +32,7 @@ import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.ClientCalls;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -234,6 +235,7 @@ class GossipChannelsTest {
     }
 
     @Test
+    @Tag("slow")
     void tlsChecksTheNameOfTheServiceWhateverTheInstanceAnnounces(@TempDir Path folder)
             throws Exception {
         KeyStore store = certificate(folder, "dns:orders,ip:127.0.0.1");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
 
 class PlainJavaTest {
     @Test
+    @Tag("slow")
     void theProgramOfTheGuideRunsWithoutSpring(@TempDir Path folder) throws Exception {
         String guide = Files.readString(Path.of("../../docs/guide/grpc.md"));
         int start = guide.indexOf("import ", guide.indexOf("## Plain Java"));

@@ -11,6 +11,7 @@ import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.internal.transport.Frame;
 import io.gossipdiscovery.model.Address;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -36,6 +37,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /** The application uses up something that the whole JVM shares. Each test has a JVM of its own. */
+@Tag("slow")
 class StrainedJvmTest {
     private static final Duration LONG = Duration.ofMinutes(1);
 

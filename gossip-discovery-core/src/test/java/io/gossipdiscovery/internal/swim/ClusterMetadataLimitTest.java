@@ -15,6 +15,7 @@ import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -23,6 +24,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /** The metadata of all members together cannot use up the memory of a node. */
+@Tag("slow")
 class ClusterMetadataLimitTest {
     private static final NodeId A = nodeId(2, 1);
 

@@ -9,6 +9,7 @@ import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.model.NodeId;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -48,6 +49,7 @@ class FaultyMemberTest {
     }
 
     @Test
+    @Tag("slow")
     void inventedMembersHideNeitherACrashNorANewcomer() {
         cluster.run(10); // so that all have probed each other
         invent(MemberList.CAPACITY);

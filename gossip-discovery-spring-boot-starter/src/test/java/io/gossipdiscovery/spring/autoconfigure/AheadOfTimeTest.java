@@ -10,6 +10,7 @@ import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.aot.hint.RuntimeHints;
@@ -30,6 +31,7 @@ import java.nio.file.Path;
  * Processes an application with the starter ahead of time and checks the result. The sample shows
  * that the generated code runs: {@code ./dev aot}.
  */
+@Tag("slow")
 class AheadOfTimeTest {
     @TempDir Path generated;
 

@@ -10,6 +10,7 @@ import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.micrometer.core.instrument.MeterRegistry;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import java.time.Duration;
 
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class DroppedInstanceTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 

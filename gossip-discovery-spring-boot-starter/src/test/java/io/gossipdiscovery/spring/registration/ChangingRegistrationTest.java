@@ -11,6 +11,7 @@ import io.gossipdiscovery.spring.internal.registration.RunnerWarning;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.ApplicationArguments;
@@ -33,6 +34,7 @@ import java.util.concurrent.Callable;
 
 /** What an application announces follows its code, its settings and its servers. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class ChangingRegistrationTest {
     private static volatile Callable<Boolean> hasWarned;
 

@@ -16,6 +16,7 @@ import io.gossipdiscovery.spring.node.GossipNode;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.File;
@@ -29,6 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /** Spring Boot Devtools restarts an application within its process. Another node watches. */
+@Tag("slow")
 class DevtoolsTest {
     private static final int RESTARTS = 3;
 

@@ -7,6 +7,7 @@ import io.gossipdiscovery.scenarios.Scenario;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -16,6 +17,7 @@ import java.time.Duration;
 class AddressChangeTest {
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 5, 10, 50})
+    @Tag("slow")
     void callersStopUsingANodeThatOnlyRepliesCanReach(int nodes) {
         SimCluster cluster =
                 Scenario.formed(SimCluster.of(nodes).seed(nodes).scenario("NAT").seeds(0));

@@ -6,6 +6,8 @@ import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.SimSetup;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
 
+import org.junit.jupiter.api.Tag;
+
 import java.time.Duration;
 import java.util.SplittableRandom;
 
@@ -13,6 +15,7 @@ import java.util.SplittableRandom;
  * Publishes events in many small clusters with random faults. The simulator fails if a node gets an
  * event twice or in the wrong order, or a question twice.
  */
+@Tag("slow")
 class EventSwarmTest {
     /** {@code -Dsim.events=10000} runs more of them. */
     @RandomSeeds(value = 300, fresh = 20, countProperty = "sim.events")

@@ -13,6 +13,8 @@ import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.SimNode;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
 
+import org.junit.jupiter.api.Tag;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -23,6 +25,7 @@ import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 
 /** Three nodes hold, change, release and withdraw the same instances while faults happen. */
+@Tag("slow")
 class HeldSwarmTest {
     private static final int HOLDERS = 3;
 

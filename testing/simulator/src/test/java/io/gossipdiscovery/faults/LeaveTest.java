@@ -8,6 +8,7 @@ import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.network.LinkQuality;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
@@ -33,6 +34,7 @@ class LeaveTest {
     }
 
     @RandomSeeds(5)
+    @Tag("slow")
     void theLeaveMessageReachesAHundredNodesDespiteLoss(long seed) {
         for (double loss : new double[] {0, 0.1, 0.2}) {
             SimCluster cluster = Scenario.formed(100, seed, "leave with loss");
@@ -43,6 +45,7 @@ class LeaveTest {
     }
 
     @RandomSeeds(3)
+    @Tag("slow")
     void theLeaveMessageReachesMoreNodesThanAreToldDirectly(long seed) {
         SimCluster cluster = Scenario.formed(400, seed, "leave");
         cluster.leave(4);

@@ -8,6 +8,8 @@ import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.network.LinkQuality;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
 
+import org.junit.jupiter.api.Tag;
+
 import java.time.Duration;
 import java.util.Optional;
 
@@ -17,6 +19,7 @@ class TimeoutTest {
     private static final Duration NORMAL_PROBE = Duration.ofMillis(650);
 
     @RandomSeeds(3)
+    @Tag("slow")
     void aMachineThatIsLostInARolloutIsSuspectedAsFastAsEver(long seed) {
         SimCluster cluster = SimCluster.of(90).seed(seed).scenario("rollout").build();
         for (int node = 0; node < 60; node++) {
@@ -62,6 +65,7 @@ class TimeoutTest {
 
     /** Replies take longer than a whole probe with the configured timeout. */
     @RandomSeeds(1)
+    @Tag("slow")
     void aLargeClusterThatBecomesSlowSuspectsNobody(long seed) {
         SimCluster cluster = Scenario.formed(250, seed, "slow cluster");
         for (int millis = 100; millis <= 500; millis += 100) {
@@ -72,6 +76,7 @@ class TimeoutTest {
     }
 
     @RandomSeeds(1)
+    @Tag("slow")
     void aLargeClusterThatStartsSlowlySuspectsNobody(long seed) {
         SimCluster cluster = SimCluster.of(250).seed(seed).quality(delay(1, 300)).build();
         cluster.startAll();

@@ -9,6 +9,8 @@ import io.gossipdiscovery.scenarios.Scenario;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
 
+import org.junit.jupiter.api.Tag;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.function.IntConsumer;
@@ -40,6 +42,7 @@ class WhoIsCalledTest {
     }
 
     @RandomSeeds(2)
+    @Tag("slow")
     void threeCallersThatLoseTheGossipPortKeepAllInstancesForFiveMinutes(long seed) {
         SimCluster cluster = cluster(27, seed, "gossip port blocked");
         for (int caller = 0; caller < CALLERS; caller++) {
@@ -62,6 +65,7 @@ class WhoIsCalledTest {
 
     /** Its connections are accepted and no reply arrives, so all others look frozen to it. */
     @RandomSeeds(5)
+    @Tag("slow")
     void aCallerWhoseGossipPortIsFilteredKeepsAllInstancesForFiveMinutes(long seed) {
         for (int size : List.of(2, 3, 4, 30)) {
             SimCluster cluster =

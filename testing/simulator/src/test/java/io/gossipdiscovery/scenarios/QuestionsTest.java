@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.network.LinkQuality;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -14,6 +15,7 @@ import java.time.Duration;
 class QuestionsTest {
     @ParameterizedTest
     @CsvSource({"6, 0, 10", "6, 0.2, 10", "30, 0, 10", "6, 0, 65536"})
+    @Tag("slow")
     void eachApplicationGetsEachQuestionOnce(int askers, double loss, int bytes) {
         SimCluster cluster = Scenario.formed(askers + 1, askers, "many questions");
         cluster.network().setQuality(LinkQuality.calm().withLoss(loss));

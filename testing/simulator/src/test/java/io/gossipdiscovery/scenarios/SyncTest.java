@@ -11,6 +11,8 @@ import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.network.Traffic;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
 
+import org.junit.jupiter.api.Tag;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -26,6 +28,7 @@ class SyncTest {
 
     /** Everything that a node knows would be about 40 KB. */
     @RandomSeeds(2)
+    @Tag("slow")
     void aSyncCostsOnlyWhatDiffers(long seed) {
         int nodes = 300;
         // With slow probes, nobody suspects the deaf node. Its refutation would count as traffic.

@@ -9,6 +9,7 @@ import io.gossipdiscovery.sim.runtime.RandomSeeds;
 import io.gossipdiscovery.sim.trace.TraceListener;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -67,6 +68,7 @@ class DeterminismTest {
 
     /** Another JVM has other identity hashes, and another order of {@code Set.of}. */
     @Test
+    @Tag("slow")
     void anotherJvmGivesTheSameRun() throws IOException, InterruptedException {
         Process process =
                 new ProcessBuilder(

@@ -18,6 +18,7 @@ import io.grpc.Channel;
 import io.grpc.StatusRuntimeException;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
@@ -50,6 +51,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /** Real applications with Spring Boot's gRPC starters, on loopback. */
+@Tag("slow")
 class SpringGrpcTest {
     private final List<AutoCloseable> started = new ArrayList<>();
     private final GossipDiscovery cluster = newCluster();

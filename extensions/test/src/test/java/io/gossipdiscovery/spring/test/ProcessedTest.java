@@ -2,6 +2,7 @@ package io.gossipdiscovery.spring.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.aot.generate.FileSystemGeneratedFiles;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
 /** A test that was processed ahead of time runs in a cluster as it does otherwise. */
+@Tag("slow")
 class ProcessedTest {
     private static final String CLASS_PATH = System.getProperty("java.class.path");
 

@@ -17,6 +17,7 @@ import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -32,6 +33,7 @@ import java.util.List;
 
 /** The endpoint answers for services, also if they have no instance. */
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag("slow")
 class AbsentServicesTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 

@@ -8,6 +8,7 @@ import io.gossipdiscovery.spring.node.GossipNode;
 import io.micrometer.core.instrument.MeterRegistry;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -32,6 +33,7 @@ import java.util.Map;
 
 /** What an application shows of the encryption, and that it never shows a key. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class EncryptionTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final String NOT_ENCRYPTED = "accepts packets that are not encrypted";

@@ -11,6 +11,7 @@ import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,6 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /** The health group of {@code registration.health-group} in a running application. */
+@Tag("slow")
 class HealthGroupWatcherTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.gossipdiscovery.spring.Applications;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -16,6 +17,7 @@ import java.time.Duration;
 
 /** An application that advertises a wrong address. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class UnreachedTest {
     private static final Duration LIMIT = Duration.ofSeconds(40);
 

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.gossipdiscovery.spring.Applications;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -22,6 +23,7 @@ import org.springframework.web.client.RestClient;
 import java.time.Duration;
 
 /** Callers that ask for a version of an API get an instance that serves it. */
+@Tag("slow")
 class ApiVersionTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final String KEY = BlockingApiVersionServiceInstanceListSupplier.API_VERSION;

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -47,6 +48,7 @@ import java.util.function.Function;
 import javax.net.ssl.SSLHandshakeException;
 
 /** How many calls fail when an instance stops without notice. */
+@Tag("slow")
 class FailedCallsTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final int CALLS = 40;

@@ -11,6 +11,7 @@ import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,6 +41,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /** Which instances are called, with each configuration of Spring Cloud LoadBalancer. */
+@Tag("slow")
 class LoadBalancerModesTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 

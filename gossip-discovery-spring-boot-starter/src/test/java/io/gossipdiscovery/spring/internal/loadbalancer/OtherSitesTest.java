@@ -16,6 +16,7 @@ import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +37,7 @@ import java.util.stream.Stream;
 
 /** Real calls to a service that also runs in the site us. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class OtherSitesTest {
     private final Applications applications = new Applications();
     private final List<Provider> providers = new ArrayList<>();

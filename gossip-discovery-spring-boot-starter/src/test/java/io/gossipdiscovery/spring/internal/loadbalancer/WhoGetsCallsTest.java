@@ -17,6 +17,7 @@ import io.gossipdiscovery.spring.node.GossipNode;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -38,6 +39,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /** The load balancer and the endpoint agree on the instances that get calls. */
+@Tag("slow")
 class WhoGetsCallsTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final int CALLS = 20;

@@ -10,6 +10,7 @@ import io.gossipdiscovery.spring.CommandLine;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.ApplicationRunner;
@@ -34,6 +35,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /** Applications that wait for other nodes at startup. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class StartupJoinTest {
     private static final Duration LIMIT = Duration.ofMinutes(2);
 

@@ -14,6 +14,7 @@ import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.ApplicationArguments;
 import org.springframework.boot.ApplicationRunner;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Services that an application registers in addition to its web server, or without one. */
+@Tag("slow")
 class AdditionalServicesTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final String NO_WEB = "spring.main.web-application-type=none";

@@ -10,6 +10,7 @@ import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
@@ -34,6 +35,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Registration of a running application. */
+@Tag("slow")
 class AutomaticRegistrationTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 

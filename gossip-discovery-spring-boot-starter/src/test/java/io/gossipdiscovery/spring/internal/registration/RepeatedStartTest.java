@@ -15,6 +15,7 @@ import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** An application whose context stops and starts again several times. */
+@Tag("slow")
 class RepeatedStartTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final int ROUNDS = 3;

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.spring.Applications;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -18,6 +19,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** An instance stops as soon as its replacement has started. */
+@Tag("slow")
 class RollingRestartTest {
     private static final int RESTARTS = 3;
 

@@ -17,6 +17,7 @@ import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
@@ -30,6 +31,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 /**
  * Which statuses an instance announces from the moment at which its application is told to stop.
  */
+@Tag("slow")
 class StatusAtShutdownTest {
     private final Applications applications = new Applications();
     private final ConfigurableApplicationContext stock =

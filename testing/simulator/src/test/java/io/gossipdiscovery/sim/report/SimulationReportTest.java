@@ -8,6 +8,7 @@ import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.network.LinkQuality;
 import io.gossipdiscovery.sim.network.Traffic;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.util.Locale;
 import java.util.function.Function;
 
 /** Writes the simulation report. Each build runs a small part of it, to check that it works. */
+@Tag("slow")
 class SimulationReportTest {
     private static final String INTRODUCTION =
             """
