@@ -43,7 +43,8 @@ class SameClassesTest {
 
     /** The JVM also compares the return type of a method. */
     private static boolean exists(JavaAccess<?> access) {
-        if (access.getTargetOwner().getName().startsWith("java.")) {
+        if (access.getTargetOwner().isArray()
+                || access.getTargetOwner().getName().startsWith("java.")) {
             return true;
         }
         Class<?> owner = access.getTargetOwner().reflect();
