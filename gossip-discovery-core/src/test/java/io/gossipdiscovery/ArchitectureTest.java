@@ -250,6 +250,18 @@ class ArchitectureTest {
                                         .isFalse());
     }
 
+    @Test
+    void noTwoClassesOfThePublishedModulesHaveTheSameName() throws IOException {
+        assertThat(sources().stream().filter(ArchitectureTest::isMain))
+                .filteredOn(file -> file.getName(1).toString().matches("extensions|gossip-.*"))
+                // These modules replace classes of the original with their own.
+                .filteredOn(file -> !file.toString().contains("spring-boot3-"))
+                .map(file -> file.getFileName().toString())
+                .filteredOn(name -> !name.equals("package-info.java"))
+                .isNotEmpty()
+                .doesNotHaveDuplicates();
+    }
+
     /** {@code ./dev nullness} checks what the annotations say. */
     @Test
     void everyPackageOfEveryModuleIsNullMarked() throws IOException {

@@ -50,7 +50,8 @@ class OnePlaceDecidesTest {
                         "AvoidedInstances", // finds the services that have figures
                         "CallOutcomes", // finds the entry of a failed call
                         "CallStatus",
-                        "Cluster", // finds what clients have registered at other bridges
+                        "ClusterRegistrations", // finds what clients have registered at other
+                        // bridges
                         "ClusterDescriber",
                         "ClusterDescriptor",
                         "ClusterKnowledge", // tells whether an exporter may be cut off
@@ -60,19 +61,19 @@ class OnePlaceDecidesTest {
                         "FixedService", // looks whether a live agent holds it
                         "GossipMeters",
                         "HeldCatalog",
-                        "Imports", // compares its copies with those of another link node
+                        "SiteImports", // compares its copies with those of another link node
                         "MemberCatalog",
                         "MemberHistory",
                         "MemberState",
                         "MemoryCluster", // compares what the nodes list
                         "MonitoredInstance", // shows the status to Admin and Prometheus
                         "NodeOptions", // asks whether a network interface is up
-                        "Repair", // compares the imports of a link with the catalog
+                        "ImportRepair", // compares the imports of a link with the catalog
                         "ServicesCommand",
                         "SiteMeters",
                         "SitesCommand",
                         "SitesDescriptor",
-                        "View");
+                        "ClusterView");
     }
 
     @Test

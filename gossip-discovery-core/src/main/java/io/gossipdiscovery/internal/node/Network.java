@@ -5,12 +5,10 @@ import io.gossipdiscovery.internal.transport.SocketTransport;
 import io.gossipdiscovery.internal.transport.TcpLimits;
 import io.gossipdiscovery.internal.transport.Transport;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.spi.TcpProbe;
 
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Proxy;
-import java.net.Socket;
 import java.time.Duration;
 
 /** Carries packets between nodes, through sockets or, in tests, in memory. */
@@ -48,14 +46,8 @@ public interface Network {
 
             @Override
             public boolean accepts(Instance instance, Duration timeout) {
-                try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-                    socket.connect(
-                            new InetSocketAddress(instance.host(), instance.port()),
-                            (int) timeout.toMillis());
-                    return true;
-                } catch (IOException e) {
-                    return false;
-                }
+                return TcpProbe.once(instance.host(), instance.port(), timeout)
+                        == TcpProbe.Result.ACCEPTED;
             }
         };
     }

@@ -13,7 +13,7 @@ import io.gossipdiscovery.bridge.internal.http.Connections;
 import io.gossipdiscovery.bridge.internal.http.Handler;
 import io.gossipdiscovery.bridge.internal.http.HttpConnection;
 import io.gossipdiscovery.bridge.internal.http.Refusal;
-import io.gossipdiscovery.bridge.internal.prometheus.PrometheusTargets;
+import io.gossipdiscovery.bridge.internal.prometheus.PrometheusApi;
 import io.gossipdiscovery.bridge.internal.readiness.ReadinessTracker;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
@@ -111,7 +111,7 @@ public final class RunningBridge implements Bridge {
     }
 
     private InetSocketAddress serveHttp(Api api, InetSocketAddress address, Handler routes) {
-        Handler handler = new PrometheusTargets(context.node(), this::isReady, routes);
+        Handler handler = new PrometheusApi(context.node(), this::isReady, routes);
         AccessCheck gate = security.gate(api);
         return ServerPorts.listen(
                 api,

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.LinkNode;
-import io.gossipdiscovery.bridge.internal.SitesText;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings.LinkSettings;
 import io.gossipdiscovery.bridge.internal.registry.Nodes;
@@ -203,7 +202,7 @@ class GossipLinksTest {
                 .withConfiguration(
                         AutoConfigurations.of(GossipSettingsCheckAutoConfiguration.class))
                 .withPropertyValues(
-                        Stream.concat(SitesText.LINK_NAMES.stream(), Stream.of("unheard-of"))
+                        Stream.concat(SiteSettings.LINK_NAMES.stream(), Stream.of("unheard-of"))
                                 .map(name -> SITES + "links[1]." + name + "=x")
                                 .toArray(String[]::new))
                 .run(context -> assertThat(context).hasNotFailed());

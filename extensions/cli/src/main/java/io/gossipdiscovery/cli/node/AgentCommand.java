@@ -10,6 +10,7 @@ import io.gossipdiscovery.bridge.internal.access.ServicePatterns;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings;
 import io.gossipdiscovery.cli.internal.Log;
 import io.gossipdiscovery.model.Subscription;
+import io.gossipdiscovery.spi.TcpProbe;
 
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -266,7 +267,7 @@ public final class AgentCommand implements Callable<Integer> {
             if (isProbed) {
                 service.probe();
             } else {
-                service.update(Probe.Result.ACCEPTED);
+                service.update(TcpProbe.Result.ACCEPTED);
             }
         } catch (IllegalArgumentException e) { // the bridge's clients have filled the node
             LoggerFactory.getLogger(AgentCommand.class)

@@ -5,6 +5,7 @@ import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spi.BackgroundLog;
+import io.gossipdiscovery.spi.TcpProbe;
 import io.gossipdiscovery.spi.node.Instances;
 
 import org.jspecify.annotations.Nullable;
@@ -82,15 +83,17 @@ final class FixedService {
 
     /** Connects to the service once, and acts on the result. */
     void probe() {
-        update(Probe.once(instance.host(), instance.port()));
+        update(TcpProbe.once(instance.host(), instance.port()));
     }
 
-    void update(Probe.Result result) {
-        silent = result == Probe.Result.NO_REPLY ? Math.min(silent + 1, Probe.MAX_SILENT) : 0;
-        if (result == Probe.Result.ACCEPTED) {
+    void update(TcpProbe.Result result) {
+        boolean isSilent =
+                result == TcpProbe.Result.NO_REPLY || result == TcpProbe.Result.LOCAL_ERROR;
+        silent = isSilent ? Math.min(silent + 1, TcpProbe.MAX_SILENT) : 0;
+        if (result == TcpProbe.Result.ACCEPTED) {
             hold();
-        } else if (result == Probe.Result.REFUSED || silent == Probe.MAX_SILENT) {
-            release(result == Probe.Result.REFUSED ? "refuses connections" : "does not reply");
+        } else if (result == TcpProbe.Result.REFUSED || silent == TcpProbe.MAX_SILENT) {
+            release(result == TcpProbe.Result.REFUSED ? "refuses connections" : "does not reply");
         }
     }
 

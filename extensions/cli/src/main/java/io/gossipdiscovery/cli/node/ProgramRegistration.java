@@ -5,6 +5,7 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spi.BackgroundLog;
+import io.gossipdiscovery.spi.TcpProbe;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -79,12 +80,12 @@ final class ProgramRegistration {
             checkHealth(health);
             return;
         }
-        try (Probe probe = new Probe(server.host(), server.port())) {
-            if (probe.result() == Probe.Result.ACCEPTED) {
+        try (TcpProbe probe = new TcpProbe(server.host(), server.port(), TcpProbe.USUAL_TIMEOUT)) {
+            if (probe.result() == TcpProbe.Result.ACCEPTED) {
                 hasAccepted = true;
                 up();
                 probe.awaitServer(HealthPath.ANSWER_MILLIS);
-            } else if (probe.result() == Probe.Result.REFUSED) {
+            } else if (probe.result() == TcpProbe.Result.REFUSED) {
                 refused();
             }
             // On this machine, no reply means that the program listens, but its queue is full.
@@ -105,7 +106,7 @@ final class ProgramRegistration {
             refused();
         } catch (IOException e) {
             hasAccepted = true;
-            if (++silent >= Probe.MAX_SILENT) {
+            if (++silent >= TcpProbe.MAX_SILENT) {
                 down(path + " does not answer (" + e.getMessage() + ")");
             }
         }
@@ -126,8 +127,11 @@ final class ProgramRegistration {
     private boolean listensOnlyOnLoopback() {
         return Stream.of("127.0.0.1", "::1")
                         .filter(host -> !Address.of(host, server.port()).equals(server))
-                        .anyMatch(host -> Probe.once(host, server.port()) == Probe.Result.ACCEPTED)
-                && Probe.once(server.host(), server.port()) == Probe.Result.REFUSED;
+                        .anyMatch(
+                                host ->
+                                        TcpProbe.once(host, server.port())
+                                                == TcpProbe.Result.ACCEPTED)
+                && TcpProbe.once(server.host(), server.port()) == TcpProbe.Result.REFUSED;
     }
 
     private synchronized void up() {

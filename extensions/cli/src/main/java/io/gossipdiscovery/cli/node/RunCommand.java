@@ -5,6 +5,7 @@ import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.Log;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.spi.TcpProbe;
 import io.gossipdiscovery.spi.node.ThisMachine;
 
 import org.jspecify.annotations.Nullable;
@@ -161,7 +162,7 @@ public final class RunCommand implements Callable<Integer> {
         Instance instance = instance(node);
         Address server = server(instance.host());
         HealthPath path = health.isEmpty() ? null : new HealthPath(server, isSecure, health);
-        if (Probe.once(server.host(), port) != Probe.Result.REFUSED) {
+        if (TcpProbe.once(server.host(), port) != TcpProbe.Result.REFUSED) {
             throw new IllegalArgumentException(
                     "Another program listens at " + server + ". Stop it, or change --port.");
         }

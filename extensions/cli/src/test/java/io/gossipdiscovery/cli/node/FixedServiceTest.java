@@ -1,9 +1,9 @@
 package io.gossipdiscovery.cli.node;
 
 import static io.gossipdiscovery.cli.TestCluster.await;
-import static io.gossipdiscovery.cli.node.Probe.Result.ACCEPTED;
-import static io.gossipdiscovery.cli.node.Probe.Result.NO_REPLY;
-import static io.gossipdiscovery.cli.node.Probe.Result.REFUSED;
+import static io.gossipdiscovery.spi.TcpProbe.Result.ACCEPTED;
+import static io.gossipdiscovery.spi.TcpProbe.Result.NO_REPLY;
+import static io.gossipdiscovery.spi.TcpProbe.Result.REFUSED;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

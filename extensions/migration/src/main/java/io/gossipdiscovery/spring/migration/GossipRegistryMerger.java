@@ -8,6 +8,7 @@ import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.routing.Router;
+import io.gossipdiscovery.spi.LruMap;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.spring.spi.RegistryMerger;
@@ -22,9 +23,9 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.util.CollectionUtils;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -35,13 +36,17 @@ import java.util.concurrent.TimeUnit;
  * of them merges lists. Thread-safe.
  */
 final class GossipRegistryMerger implements RegistryMerger, SmartLifecycle, AutoCloseable {
-    /** Maximum number of services in {@link #indexes}. At the limit, it is cleared. */
+    /**
+     * Maximum number of services in {@link #indexes}. At the limit, the least recently used one is
+     * dropped.
+     */
     private static final int MAX_SERVICES = 4096;
 
     /** The thread that follows the members ends after this time without a change. */
     private static final long IDLE_SECONDS = 10;
 
-    private final Map<String, RouteIndex> indexes = new ConcurrentHashMap<>();
+    private final Map<String, RouteIndex> indexes =
+            Collections.synchronizedMap(new LruMap<>(MAX_SERVICES));
     private final GossipNode node;
     private final Router listing;
     private final InstanceLifetimes seen = new InstanceLifetimes();
@@ -136,9 +141,6 @@ final class GossipRegistryMerger implements RegistryMerger, SmartLifecycle, Auto
         RouteIndex last = indexes.get(service);
         if (last != null && last.route == route) {
             return last;
-        }
-        if (indexes.size() >= MAX_SERVICES) {
-            indexes.clear();
         }
         RouteIndex next = new RouteIndex(service, route);
         indexes.put(service, next);

@@ -4,13 +4,13 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.diagnostics.SettingsComparison;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.spi.node.PrometheusTargets;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.EventDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.FiguresDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.InstanceDescriptor;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.monitoring.AvoidedInstances;
 import io.gossipdiscovery.spring.internal.monitoring.CalledServices;
-import io.gossipdiscovery.spring.internal.monitoring.PrometheusTargets;
 import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
 import io.gossipdiscovery.spring.node.GossipNode;
 

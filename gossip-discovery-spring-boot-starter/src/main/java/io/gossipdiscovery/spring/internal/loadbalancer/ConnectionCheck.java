@@ -2,13 +2,13 @@ package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import io.gossipdiscovery.routing.CallHistory.Target;
 import io.gossipdiscovery.routing.ConnectionFailure;
+import io.gossipdiscovery.spi.TcpProbe;
 import io.gossipdiscovery.spring.spi.CallSecurity;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ssl.SslBundles;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.security.NoSuchAlgorithmException;
 import java.util.Optional;
@@ -33,9 +33,6 @@ import javax.net.ssl.SSLSocket;
 public final class ConnectionCheck {
     /** Checks that run at the same time. At the limit, the client's failure counts unchecked. */
     private static final int MAX_CHECKS = 16;
-
-    /** Time for the TCP connection. After it, the instance counts as not reachable. */
-    private static final int CONNECT_MILLIS = 1000;
 
     /** Time for each answer in the TLS handshake. After it, the handshake counts as failed. */
     private static final int HANDSHAKE_MILLIS = 5000;
@@ -83,11 +80,8 @@ public final class ConnectionCheck {
         if (seen == ConnectionFailure.TLS) {
             return anyHandshakeSucceeds(address) ? Optional.empty() : Optional.of(seen);
         }
-        try (Socket socket = new Socket()) {
-            connect(socket, address);
-            return Optional.empty();
-        } catch (IOException e) {
-            return ClientExceptions.failureOf(e);
+        try (TcpProbe probe = connect(address)) {
+            return probe.failure().flatMap(ClientExceptions::failureOf);
         }
     }
 
@@ -114,8 +108,11 @@ public final class ConnectionCheck {
     }
 
     private static boolean handshakeSucceeds(Target address, SSLContext context) {
-        try (Socket socket = new Socket()) {
-            connect(socket, address);
+        try (TcpProbe probe = connect(address)) {
+            if (probe.failure().isPresent()) {
+                return false;
+            }
+            Socket socket = probe.socket();
             socket.setSoTimeout(HANDSHAKE_MILLIS);
             try (SSLSocket tls =
                     (SSLSocket)
@@ -132,8 +129,8 @@ public final class ConnectionCheck {
         }
     }
 
-    private static void connect(Socket socket, Target address) throws IOException {
-        socket.connect(new InetSocketAddress(address.host(), address.port()), CONNECT_MILLIS);
+    private static TcpProbe connect(Target address) {
+        return new TcpProbe(address.host(), address.port(), TcpProbe.USUAL_TIMEOUT);
     }
 
     private static Thread newThread(Runnable work) {

@@ -1,8 +1,10 @@
 package io.gossipdiscovery.spring.internal.monitoring;
 
+import io.gossipdiscovery.spi.node.MonitoredInstance;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.spring.spi.MonitoredInstances;
 
+import java.time.Instant;
 import java.util.List;
 
 /** Gives extensions the instances from which the targets for Prometheus are made. */
@@ -10,7 +12,12 @@ public record NodeMonitoredInstances(GossipNode node) implements MonitoredInstan
 
     @Override
     public List<Entry> list() {
-        return node.running().map(MonitoredInstance::list).orElse(List.of()).stream()
+        return node
+                .running()
+                .map(it -> MonitoredInstance.list(it, Instant.now()))
+                .orElse(List.of())
+                .stream()
+                .filter(MonitoredInstance::isCheckable)
                 .map(it -> new Entry(it.instance(), it.status(), it.hasCrashed()))
                 .toList();
     }

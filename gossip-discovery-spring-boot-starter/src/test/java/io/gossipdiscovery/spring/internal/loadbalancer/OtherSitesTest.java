@@ -8,10 +8,10 @@ import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.routing.Route;
+import io.gossipdiscovery.spi.node.PrometheusTargets;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.discovery.SingleNode;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
-import io.gossipdiscovery.spring.internal.monitoring.PrometheusTargets;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.AfterAll;

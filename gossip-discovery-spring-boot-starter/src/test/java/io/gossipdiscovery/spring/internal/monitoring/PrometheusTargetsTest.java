@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.spi.node.PrometheusTargets;
 import io.gossipdiscovery.spring.discovery.SingleNode;
 
 import org.junit.jupiter.api.Test;

@@ -15,7 +15,7 @@ import io.gossipdiscovery.bridge.Api;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
-import io.gossipdiscovery.spring.internal.monitoring.PrometheusTargets;
+import io.gossipdiscovery.spi.node.PrometheusTargets;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;

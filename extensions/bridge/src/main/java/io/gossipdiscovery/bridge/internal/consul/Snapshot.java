@@ -1,20 +1,20 @@
 package io.gossipdiscovery.bridge.internal.consul;
 
 import io.gossipdiscovery.bridge.internal.http.Response;
+import io.gossipdiscovery.spi.LruMap;
 
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
 /** The instances of one service or of all at one index, and the answers that were made of them. */
 final class Snapshot {
-    /** Maximum number of kept answers. At the limit, all are made again when they are needed. */
+    /** Maximum number of kept answers. At the limit, the least recently used one is dropped. */
     private static final int MAX_ANSWERS = 16;
 
     final long index;
     final List<ConsulEntry> entries;
-    private final Map<Object, Response> answers = new HashMap<>();
+    private final Map<Object, Response> answers = new LruMap<>(MAX_ANSWERS);
 
     Snapshot(long index, List<ConsulEntry> entries) {
         this.index = index;
@@ -23,9 +23,6 @@ final class Snapshot {
 
     /** Returns the same answer for equal keys. */
     Response answer(Object key, Function<List<ConsulEntry>, String> json) {
-        if (answers.size() >= MAX_ANSWERS && !answers.containsKey(key)) {
-            answers.clear();
-        }
         return answers.computeIfAbsent(
                 key,
                 any ->

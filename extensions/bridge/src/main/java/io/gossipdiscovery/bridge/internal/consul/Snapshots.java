@@ -6,13 +6,13 @@ import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.routing.Router;
+import io.gossipdiscovery.spi.LruMap;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -35,7 +35,10 @@ final class Snapshots {
      */
     static final String ALL = "";
 
-    /** Maximum number of ended services whose index is kept. The oldest gets the first index. */
+    /**
+     * Maximum number of ended services whose index is kept. At the limit, the least recently used
+     * one gets the first index.
+     */
     private static final int MAX_ENDED = 4096;
 
     private static final int BRIDGE_BITS = 10;
@@ -51,7 +54,7 @@ final class Snapshots {
     private final Map<String, Snapshot> lists = new HashMap<>();
 
     /** The indexes of ended services, and of the snapshots of all services. */
-    private final Map<String, Long> ended = new LinkedHashMap<>();
+    private final Map<String, Long> ended = new LruMap<>(MAX_ENDED);
 
     private final long firstIndex;
     private Map<String, Service> services = new HashMap<>();
@@ -97,24 +100,16 @@ final class Snapshots {
                 (key, service) -> {
                     changed.add(key);
                     changedLists.addAll(service.lists);
-                    end(key, next);
+                    ended.put(key, next);
                 });
         services = latest;
         for (String list : changedLists) {
             lists.remove(list);
-            end(list, next);
+            ended.put(list, next);
         }
         changed.addAll(changedLists);
         index = changed.isEmpty() ? index : next;
         return changed;
-    }
-
-    private void end(String name, long lastIndex) {
-        ended.remove(name);
-        ended.put(name, lastIndex);
-        if (ended.size() > MAX_ENDED) {
-            ended.remove(ended.keySet().iterator().next());
-        }
     }
 
     /** Returns each name that a client can ask for: also the unlisted ones, and those with home. */

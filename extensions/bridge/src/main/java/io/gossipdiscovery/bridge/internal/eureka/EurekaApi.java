@@ -6,13 +6,13 @@ import io.gossipdiscovery.bridge.internal.http.Refusal;
 import io.gossipdiscovery.bridge.internal.http.Request;
 import io.gossipdiscovery.bridge.internal.http.Response;
 import io.gossipdiscovery.bridge.internal.readiness.ReadinessTracker;
+import io.gossipdiscovery.bridge.internal.registry.ClientPortMonitor;
 import io.gossipdiscovery.bridge.internal.registry.ClusterRegistrations;
 import io.gossipdiscovery.bridge.internal.registry.DoubleRegistrationWarnings;
 import io.gossipdiscovery.bridge.internal.registry.EurekaField;
 import io.gossipdiscovery.bridge.internal.registry.EurekaRegistration;
 import io.gossipdiscovery.bridge.internal.registry.HostNameCache;
 import io.gossipdiscovery.bridge.internal.registry.Lease;
-import io.gossipdiscovery.bridge.internal.registry.Prober;
 import io.gossipdiscovery.bridge.internal.registry.Registry;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.model.Instance;
@@ -39,7 +39,7 @@ public final class EurekaApi implements Handler {
     private final GossipDiscovery node;
     private final ReadinessTracker startup;
     private final HostNameCache names = new HostNameCache();
-    private final Prober prober;
+    private final ClientPortMonitor portMonitor;
     private final Registry registry;
     private final Listing listing;
     private final DoubleRegistrationWarnings doubleRegistrations;
@@ -48,8 +48,8 @@ public final class EurekaApi implements Handler {
         this.context = context;
         this.startup = startup;
         node = context.node();
-        prober = new Prober(context, names);
-        registry = prober.registry();
+        portMonitor = new ClientPortMonitor(context, names);
+        registry = portMonitor.registry();
         listing = new Listing(node, names);
         doubleRegistrations = new DoubleRegistrationWarnings(node);
     }
@@ -184,7 +184,7 @@ public final class EurekaApi implements Handler {
             throw new Refusal(403, "This token may not register this VIP address.");
         }
         SiteNames.check(node.catalog(), registration);
-        prober.heard(registry.register(registration), request.connection());
+        portMonitor.heard(registry.register(registration), request.connection());
         doubleRegistrations.check(registration);
         return Response.empty(204);
     }
@@ -198,7 +198,7 @@ public final class EurekaApi implements Handler {
         if (lease == null) {
             return notFound();
         }
-        prober.heard(lease, request.connection());
+        portMonitor.heard(lease, request.connection());
         return OK;
     }
 

@@ -13,8 +13,8 @@ import io.gossipdiscovery.bridge.internal.link.LinkKeys;
 import io.gossipdiscovery.bridge.internal.link.Poll;
 import io.gossipdiscovery.bridge.internal.link.PollFailure;
 import io.gossipdiscovery.model.Subscription;
+import io.gossipdiscovery.spi.LruMap;
 
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +39,7 @@ public final class Exporter implements Handler {
 
     private static final class Peer {
         final LinkKeys keys;
-        final Map<Long, Session> sessions = new LinkedHashMap<>(16, 0.75f, true);
+        final Map<Long, Session> sessions = new LruMap<>(MAX_SESSIONS);
         final Set<Open> waiting = new LinkedHashSet<>();
 
         Peer(LinkKeys keys) {
@@ -137,9 +137,6 @@ public final class Exporter implements Handler {
     private void admit(Open open) {
         Map<Long, Session> sessions = open.peer.sessions;
         Session session = sessions.computeIfAbsent(open.poll.session(), any -> new Session());
-        if (sessions.size() > MAX_SESSIONS) {
-            sessions.remove(sessions.keySet().iterator().next());
-        }
         if (open.poll.number() <= session.number) {
             context.counters().add(Count.REQUESTS_REPLAYED);
             throw PollFailure.REPLAYED.refusal();

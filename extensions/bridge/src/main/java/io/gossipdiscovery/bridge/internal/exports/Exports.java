@@ -12,13 +12,13 @@ import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.routing.Router;
+import io.gossipdiscovery.spi.LruMap;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -35,7 +35,7 @@ final class Exports {
     private final String home;
     private final @Nullable Ingress ingress;
     private final Map<String, Service> services = new HashMap<>();
-    private final Map<List<String>, Cached> cache = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<List<String>, Cached> cache = new LruMap<>(MAX_CACHED);
 
     /**
      * What one poll gets. See {@link io.gossipdiscovery.bridge.internal.link.Answer}.
@@ -75,9 +75,6 @@ final class Exports {
                             ? new Cached(catalog, routes, cached.groups, cached.tooLarge)
                             : build(catalog, allowed, routes);
             cache.put(allowed, cached);
-            if (cache.size() > MAX_CACHED) {
-                cache.remove(cache.keySet().iterator().next());
-            }
         }
         int callable =
                 cached.routes.stream()

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.bridge.internal.registry;
 
+import io.gossipdiscovery.spi.LruMap;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.DefaultThreadFactory;
 
@@ -7,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -26,7 +26,7 @@ public final class HostNameCache implements AutoCloseable {
     /** Age of an answer at which its next use starts another look-up. */
     private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(60);
 
-    private final Map<String, Name> names = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<String, Name> names = new LruMap<>(MAX_NAMES);
     private final AtomicLong version = new AtomicLong();
     private final ThreadPoolExecutor threads =
             new ThreadPoolExecutor(
@@ -59,9 +59,6 @@ public final class HostNameCache implements AutoCloseable {
         if (isNew || now - name.askedNanos > REFRESH_NANOS) {
             name.askedNanos = now;
             threads.execute(() -> lookUp(host, name));
-        }
-        if (names.size() > MAX_NAMES) {
-            names.remove(names.keySet().iterator().next());
         }
         return name.address;
     }

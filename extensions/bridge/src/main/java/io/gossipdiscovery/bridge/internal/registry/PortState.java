@@ -1,5 +1,8 @@
 package io.gossipdiscovery.bridge.internal.registry;
 
+import io.gossipdiscovery.spi.TcpProbe;
+import io.gossipdiscovery.spi.TcpProbe.Result;
+
 /**
  * Decides from the probes of a client's port whether to list it. Has no clock and does no I/O.
  *
@@ -7,18 +10,6 @@ package io.gossipdiscovery.bridge.internal.registry;
  * that callers reach, and Spring registers a moment before its web server listens.
  */
 final class PortState {
-    /** Probes in a row without a reply after which the instance is no longer listed. */
-    static final int MAX_TIMEOUTS = 3;
-
-    /** How a probe has ended. */
-    enum Result {
-        ACCEPTED,
-        REFUSED,
-        NO_REPLY,
-        /** The bridge could not try, for example because it has no file descriptor left. */
-        LOCAL_ERROR
-    }
-
     /** What the probes say. */
     enum Verdict {
         NONE,
@@ -76,8 +67,8 @@ final class PortState {
             isHeard = false;
             timeouts = 0;
         } else {
-            timeouts = machines.areMostFailing() ? 1 : Math.min(MAX_TIMEOUTS, timeouts + 1);
-            verdict = timeouts == MAX_TIMEOUTS ? Verdict.SILENT : verdict;
+            timeouts = machines.areMostFailing() ? 1 : Math.min(TcpProbe.MAX_SILENT, timeouts + 1);
+            verdict = timeouts == TcpProbe.MAX_SILENT ? Verdict.SILENT : verdict;
         }
     }
 

@@ -8,14 +8,16 @@ import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spi.BackgroundLog;
+import io.gossipdiscovery.spi.LruMap;
+import io.gossipdiscovery.spi.TcpProbe;
 import io.gossipdiscovery.spi.node.Instances;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,7 +48,7 @@ public final class Registry {
     private final Map<Instance.Key, Lease> leases = new HashMap<>();
 
     /** The latest keys that lost their address to another one, up to {@link #MAX_LEASES}. */
-    private final Set<Instance.Key> replaced = new LinkedHashSet<>();
+    private final Set<Instance.Key> replaced = Collections.newSetFromMap(new LruMap<>(MAX_LEASES));
 
     private PortState.Machines machines = new PortState.Machines(0, 0);
 
@@ -227,8 +229,8 @@ public final class Registry {
     }
 
     /** Records the result of a probe. */
-    void probed(Lease lease, PortState.Result result) {
-        if (result == PortState.Result.LOCAL_ERROR) {
+    void probed(Lease lease, TcpProbe.Result result) {
+        if (result == TcpProbe.Result.LOCAL_ERROR) {
             counters.add(Count.PROBE_ERRORS);
         }
         lease.port.probed(result, machines);
@@ -372,9 +374,6 @@ public final class Registry {
                     && replaced.add(other.key())) {
                 cancel(other.key());
             }
-        }
-        while (replaced.size() > MAX_LEASES) {
-            replaced.remove(replaced.iterator().next());
         }
     }
 

@@ -5,9 +5,9 @@ import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.routing.Router;
+import io.gossipdiscovery.spi.LruMap;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -25,7 +25,7 @@ public final class ServiceAliases {
     private record Names(Route route, List<String> common) {}
 
     private final Router here = Router.create().withoutFailOver();
-    private final Map<String, Names> services = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<String, Names> services = new LruMap<>(MAX_SERVICES);
     private final Function<Instance, List<String>> namesOf;
     private long catalogVersion = -1;
 
@@ -62,9 +62,6 @@ public final class ServiceAliases {
         List<String> common = new ArrayList<>(namesOf.apply(local.get(0)));
         local.forEach(it -> common.retainAll(namesOf.apply(it)));
         services.put(service, new Names(route, List.copyOf(common)));
-        if (services.size() > MAX_SERVICES) {
-            services.remove(services.keySet().iterator().next());
-        }
     }
 
     /**

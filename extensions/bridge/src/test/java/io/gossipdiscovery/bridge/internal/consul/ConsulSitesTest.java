@@ -10,7 +10,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 
 import io.gossipdiscovery.bridge.BridgeConfig;
-import io.gossipdiscovery.bridge.internal.prometheus.PrometheusTargets;
+import io.gossipdiscovery.bridge.internal.prometheus.PrometheusApi;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.ServedNode;
 import io.gossipdiscovery.bridge.internal.runtime.TwoSites;
@@ -41,7 +41,7 @@ class ConsulSitesTest {
                 new ConsulApi(
                         new BridgeContext(it.node(), config, it.loop(), it.counters()), () -> true);
         api.watch();
-        bridge.serve(new PrometheusTargets(bridge.node, () -> true, api));
+        bridge.serve(new PrometheusApi(bridge.node, () -> true, api));
     }
 
     @AfterEach

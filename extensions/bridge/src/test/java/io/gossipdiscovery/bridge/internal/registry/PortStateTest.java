@@ -3,8 +3,8 @@ package io.gossipdiscovery.bridge.internal.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.bridge.internal.registry.PortState.Machines;
-import io.gossipdiscovery.bridge.internal.registry.PortState.Result;
 import io.gossipdiscovery.bridge.internal.registry.PortState.Verdict;
+import io.gossipdiscovery.spi.TcpProbe.Result;
 import io.netty.channel.ChannelException;
 import io.netty.channel.ConnectTimeoutException;
 
@@ -65,11 +65,15 @@ class PortStateTest {
 
     @Test
     void onlyAnAnswerOrItsAbsenceIsAboutTheClient() {
-        assertThat(Prober.failure(new ConnectException())).isEqualTo(Result.REFUSED);
-        assertThat(Prober.failure(new ConnectTimeoutException())).isEqualTo(Result.NO_REPLY);
-        assertThat(Prober.failure(new NoRouteToHostException())).isEqualTo(Result.NO_REPLY);
-        assertThat(Prober.failure(new BindException())).isEqualTo(Result.LOCAL_ERROR);
-        assertThat(Prober.failure(new ChannelException(new SocketException("Too many open files"))))
+        assertThat(ClientPortMonitor.failure(new ConnectException())).isEqualTo(Result.REFUSED);
+        assertThat(ClientPortMonitor.failure(new ConnectTimeoutException()))
+                .isEqualTo(Result.NO_REPLY);
+        assertThat(ClientPortMonitor.failure(new NoRouteToHostException()))
+                .isEqualTo(Result.NO_REPLY);
+        assertThat(ClientPortMonitor.failure(new BindException())).isEqualTo(Result.LOCAL_ERROR);
+        assertThat(
+                        ClientPortMonitor.failure(
+                                new ChannelException(new SocketException("Too many open files"))))
                 .isEqualTo(Result.LOCAL_ERROR);
     }
 }

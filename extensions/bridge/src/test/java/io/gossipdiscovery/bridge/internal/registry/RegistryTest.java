@@ -2,12 +2,12 @@ package io.gossipdiscovery.bridge.internal.registry;
 
 import static io.gossipdiscovery.bridge.internal.registry.Nodes.await;
 import static io.gossipdiscovery.bridge.internal.registry.Nodes.awaitIds;
-import static io.gossipdiscovery.bridge.internal.registry.PortState.Result.ACCEPTED;
-import static io.gossipdiscovery.bridge.internal.registry.PortState.Result.NO_REPLY;
-import static io.gossipdiscovery.bridge.internal.registry.PortState.Result.REFUSED;
 import static io.gossipdiscovery.model.InstanceStatus.DOWN;
 import static io.gossipdiscovery.model.InstanceStatus.OUT_OF_SERVICE;
 import static io.gossipdiscovery.model.InstanceStatus.UNKNOWN;
+import static io.gossipdiscovery.spi.TcpProbe.Result.ACCEPTED;
+import static io.gossipdiscovery.spi.TcpProbe.Result.NO_REPLY;
+import static io.gossipdiscovery.spi.TcpProbe.Result.REFUSED;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

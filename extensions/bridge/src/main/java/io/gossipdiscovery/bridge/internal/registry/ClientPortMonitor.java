@@ -1,8 +1,9 @@
 package io.gossipdiscovery.bridge.internal.registry;
 
 import io.gossipdiscovery.bridge.internal.access.ServicePatterns;
-import io.gossipdiscovery.bridge.internal.registry.PortState.Result;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
+import io.gossipdiscovery.spi.TcpProbe;
+import io.gossipdiscovery.spi.TcpProbe.Result;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -15,10 +16,8 @@ import io.netty.channel.socket.nio.NioSocketChannel;
 
 import org.jspecify.annotations.Nullable;
 
-import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.NoRouteToHostException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -34,8 +33,8 @@ import java.util.concurrent.TimeUnit;
  * servers. Does so once a second, and when the client's connection to the bridge closes. Used on
  * the event loop.
  */
-public final class Prober {
-    private static final int TIMEOUT_MILLIS = 1000;
+public final class ClientPortMonitor {
+    private static final int TIMEOUT_MILLIS = (int) TcpProbe.USUAL_TIMEOUT.toMillis();
     private static final long INTERVAL_MILLIS = 1000;
 
     /** With more clients than this, those that keep a connection open are probed less often. */
@@ -78,8 +77,8 @@ public final class Prober {
     @ChannelHandler.Sharable
     private static final class Silent extends ChannelInboundHandlerAdapter {}
 
-    /** Creates a prober, and the registry whose leases it probes. */
-    public Prober(BridgeContext context, HostNameCache names) {
+    /** Creates the monitor, and the registry whose leases it probes. */
+    public ClientPortMonitor(BridgeContext context, HostNameCache names) {
         this.names = names;
         loop = context.loop();
         notProbed = new ServicePatterns(context.config().noProbe());
@@ -207,18 +206,14 @@ public final class Prober {
 
     private static Result close(ChannelFuture connect) {
         Channel channel = connect.channel();
-        // If nobody listens on a port of this machine, a socket may get it and connect to itself.
-        boolean isSelf = Objects.equals(channel.localAddress(), channel.remoteAddress());
+        Result result = Result.ofConnection(channel.localAddress(), channel.remoteAddress());
         channel.close();
-        return isSelf ? Result.REFUSED : Result.ACCEPTED;
+        return result;
     }
 
-    /** Tells the causes apart by their types, because the system may translate their messages. */
+    /** Netty reports a timeout as a subclass of the exception for a refused connection. */
     static Result failure(Throwable cause) {
-        if (cause instanceof ConnectTimeoutException || cause instanceof NoRouteToHostException) {
-            return Result.NO_REPLY;
-        }
-        return cause instanceof ConnectException ? Result.REFUSED : Result.LOCAL_ERROR;
+        return cause instanceof ConnectTimeoutException ? Result.NO_REPLY : Result.ofFailure(cause);
     }
 
     private void ended(Target target, Result result) {

@@ -9,6 +9,7 @@ import io.gossipdiscovery.bridge.internal.http.Response;
 import io.gossipdiscovery.bridge.internal.runtime.ServedNode;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.spi.node.MonitoredInstance;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,13 +20,13 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-class PrometheusTargetsTest {
+class PrometheusApiTest {
     private final ServedNode bridge = new ServedNode();
 
     @BeforeEach
     void start() {
         bridge.serve(
-                new PrometheusTargets(
+                new PrometheusApi(
                         bridge.node,
                         bridge.isReady::get,
                         any -> CompletableFuture.completedFuture(Response.empty(204))));

@@ -1,9 +1,10 @@
-package io.gossipdiscovery.spring.internal.monitoring;
+package io.gossipdiscovery.spi.node;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -31,19 +32,20 @@ public final class PrometheusTargets {
 
     /** Returns the target groups, each with one target. */
     public static List<Map<String, Object>> of(GossipDiscovery node) {
-        return of(MonitoredInstance.list(node));
+        return of(MonitoredInstance.list(node, Instant.now()));
     }
 
     static List<Map<String, Object>> of(List<MonitoredInstance> all) {
         Set<NodeId> withActuator = new HashSet<>();
         all.stream()
-                .filter(it -> hasActuator(it) && !it.isHeld())
+                .filter(it -> it.hasActuator() && !it.isHeld())
                 .forEach(it -> withActuator.add(it.node()));
         Set<String> urls = new HashSet<>();
         List<Map<String, Object>> groups = new ArrayList<>();
         for (MonitoredInstance it : all) {
             // The actuator has the metrics of all services of its process, such as a gRPC server.
-            boolean hasMetrics = hasActuator(it) || !withActuator.contains(it.node());
+            boolean hasMetrics =
+                    it.hasActuator() || it.isCheckable() && !withActuator.contains(it.node());
             String address = address(it.instance());
             if (hasMetrics && urls.add(address + " " + it.instance().metadata().get(PATH))) {
                 groups.add(Map.of("targets", List.of(address), "labels", labels(it)));
@@ -52,15 +54,11 @@ public final class PrometheusTargets {
         return groups;
     }
 
-    private static boolean hasActuator(MonitoredInstance it) {
-        return it.instance().metadata().containsKey(PORT);
-    }
-
     private static String address(Instance instance) {
         Map<String, String> metadata = instance.metadata();
         String host = metadata.getOrDefault(Instance.MANAGEMENT_ADDRESS, instance.host());
         String port = metadata.getOrDefault(PORT, Integer.toString(instance.port()));
-        return (host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host) + ":" + port;
+        return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
     }
 
     private static Map<String, String> labels(MonitoredInstance it) {

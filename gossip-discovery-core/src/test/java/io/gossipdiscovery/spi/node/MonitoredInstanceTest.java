@@ -1,4 +1,4 @@
-package io.gossipdiscovery.spring.internal.monitoring;
+package io.gossipdiscovery.spi.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -88,7 +88,9 @@ class MonitoredInstanceTest {
         runs(instance("plain", 8081));
 
         List<Map<String, Object>> groups =
-                PrometheusTargets.of(MonitoredInstance.list(members, ended, NOW));
+                PrometheusTargets.of(
+                        MonitoredInstance.list(
+                                members, NodeReports.catalogOf(members), ended, NOW));
 
         assertThat(groups)
                 .map(it -> it.get("targets"))
@@ -122,7 +124,7 @@ class MonitoredInstanceTest {
     }
 
     private List<String> listed() {
-        return MonitoredInstance.list(members, ended, NOW).stream()
+        return MonitoredInstance.list(members, NodeReports.catalogOf(members), ended, NOW).stream()
                 .map(it -> it.instance().id() + " " + it.status())
                 .toList();
     }

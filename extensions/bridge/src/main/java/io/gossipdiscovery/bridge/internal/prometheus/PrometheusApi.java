@@ -1,0 +1,44 @@
+package io.gossipdiscovery.bridge.internal.prometheus;
+
+import com.google.gson.Gson;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.bridge.internal.http.Handler;
+import io.gossipdiscovery.bridge.internal.http.Refusal;
+import io.gossipdiscovery.bridge.internal.http.Request;
+import io.gossipdiscovery.bridge.internal.http.Response;
+import io.gossipdiscovery.spi.node.PrometheusTargets;
+
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Serves the {@link PrometheusTargets} at {@code /prometheus}, for {@code http_sd_configs}.
+ *
+ * @param others answers all other paths
+ */
+public record PrometheusApi(GossipDiscovery node, BooleanSupplier isReady, Handler others)
+        implements Handler {
+    @Override
+    public CompletableFuture<Response> handle(Request request) {
+        if (!request.path().equals(List.of("prometheus"))) {
+            return others.handle(request);
+        }
+        if (!request.method().equals("GET")) {
+            return CompletableFuture.completedFuture(
+                    Response.text(405, "Read /prometheus with GET.")
+                            .withHeader("Allow", "GET, HEAD"));
+        }
+        if (!Set.of("token").containsAll(request.query().keySet())) {
+            throw new Refusal(
+                    400, "/prometheus has no parameters: choose targets with relabel_configs.");
+        }
+        if (!isReady.getAsBoolean()) {
+            throw Refusal.notReady();
+        }
+        return CompletableFuture.completedFuture(
+                Response.json(new Gson().toJson(PrometheusTargets.of(node))));
+    }
+}
