@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.config.SecurityMode;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.spi.node.MemoryNetwork;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -21,27 +24,35 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.context.ConfigurableApplicationContext;
 
 import java.time.Duration;
+import java.util.List;
 
 @ExtendWith(OutputCaptureExtension.class)
 @Tag("slow")
 class DroppedInstanceTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final String METADATA_ADDRESS = "169.254.169.254";
 
     @Test
     void anInstanceAtTheMetadataAddressOfACloudIsHiddenCountedAndNamedOnce(CapturedOutput output) {
         try (Applications applications = new Applications()) {
-            ConfigurableApplicationContext caller = applications.start("caller");
+            ConfigurableApplicationContext caller =
+                    applications.start(
+                            "caller",
+                            new Class<?>[] {
+                                Applications.WebApplication.class, MemoryNetwork.class
+                            });
             DiscoveryClient client = caller.getBean(DiscoveryClient.class);
-            GossipDiscovery other =
-                    applications.start("other").getBean(GossipNode.class).discovery();
+            GossipDiscovery other = startAtMetadataAddress(caller);
 
-            other.register(Instance.of("secrets", "1", "169.254.169.254", 80));
-            for (String service : new String[] {"cart", "stock"}) {
-                other.register(Instance.of(service, "1", "127.0.0.1", 80));
-                await().atMost(LIMIT).until(() -> !client.getInstances(service).isEmpty());
+            try (other) {
+                other.register(Instance.of("secrets", "1", METADATA_ADDRESS, 80));
+                for (String service : new String[] {"cart", "stock"}) {
+                    other.register(Instance.of(service, "1", "192.0.2.1", 80));
+                    await().atMost(LIMIT).until(() -> !client.getInstances(service).isEmpty());
+                }
+
+                assertThat(client.getServices()).contains("cart").doesNotContain("secrets");
             }
-
-            assertThat(client.getServices()).contains("other").doesNotContain("secrets");
             assertThat(
                             caller.getBean(MeterRegistry.class)
                                     .get("gossip.rejected")
@@ -51,6 +62,21 @@ class DroppedInstanceTest {
                     .isGreaterThanOrEqualTo(2);
         }
         assertThat(output.getAll()).containsOnlyOnce("the host of secrets is '169.254.169.254'");
+    }
+
+    /**
+     * A node can register a link-local address only if that is its own. This one exists only in
+     * memory.
+     */
+    private static GossipDiscovery startAtMetadataAddress(ConfigurableApplicationContext caller) {
+        GossipDiscovery seed = caller.getBean(GossipNode.class).discovery();
+        GossipConfig config =
+                GossipConfig.local()
+                        .cluster(seed.config().cluster())
+                        .bind(METADATA_ADDRESS, 7946)
+                        .security(it -> it.withMode(SecurityMode.NONE));
+        return caller.getBean(MemoryNetwork.class)
+                .start(config, () -> List.of(seed.self().address()));
     }
 
     @ParameterizedTest

@@ -11,6 +11,8 @@ import io.gossipdiscovery.sim.network.LinkQuality;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -74,9 +76,11 @@ class HeldInstancesTest {
         assertThat(Scenario.catalogIds(cluster.node(0))).contains("gateway-1").hasSize(2006);
     }
 
-    @Test
-    void nodesThatMissChangesFetchOnlyThese() {
-        start(6);
+    /** With these seeds, a sync finds the difference before the node has asked for the changes. */
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(longs = {6, 11, 15})
+    void nodesThatMissChangesFetchOnlyThese(long seed) {
+        start(6, seed);
         cluster.network().setQuality(LinkQuality.calm().withLoss(0.3));
         cluster.pause(5);
         long before = bytes();
@@ -92,7 +96,11 @@ class HeldInstancesTest {
     }
 
     private void start(int nodes) {
-        cluster = Scenario.formed(nodes, nodes, "2,000 held instances");
+        start(nodes, nodes);
+    }
+
+    private void start(int nodes, long seed) {
+        cluster = Scenario.formed(nodes, seed, "2,000 held instances");
         cluster.setHeld(HOLDER, List.copyOf(held));
         cluster.runUntil(cluster::converged, Duration.ofSeconds(20));
         cluster.runFor(Duration.ofSeconds(10));

@@ -113,7 +113,7 @@ final class SyncExchange {
         }
 
         BitSet forged = differOnlyInContent(buckets, packet);
-        List<MemberState> withMetadata = new ArrayList<>();
+        List<Rumor.MetadataRumor> metadata = new ArrayList<>();
         for (MemberState member : members.all()) {
             int bucket = ViewDigest.bucket(member.address(), bucketBits);
             if (!buckets.get(bucket)) {
@@ -124,14 +124,17 @@ final class SyncExchange {
             if (member.isLive() && !theirMembers.contains(member.address())) {
                 statuses.add(RumorCodec.encode(member.statusRumor(context.now())));
             }
-            boolean isNewer =
-                    member.metadataVersion() > theirVersions.getOrDefault(member.id(), 0L);
-            if (member.isLive() && member.metadata() != null && (isNewer || forged.get(bucket))) {
-                withMetadata.add(member);
+            long theirVersion = theirVersions.getOrDefault(member.id(), 0L);
+            if (member.isLive() && member.metadata() != null) {
+                if (forged.get(bucket)) {
+                    metadata.add(member.metadataRumor());
+                } else if (member.metadataVersion() > theirVersion) {
+                    metadata.add(member.metadataRumorFrom(theirVersion));
+                }
             }
         }
         // By UDP, large metadata is replaced by its version, which would not show a forgery.
-        send(packet.sender(), statuses, withMetadata, path == Path.ANY && forged.isEmpty());
+        send(packet.sender(), statuses, metadata, path == Path.ANY && forged.isEmpty());
     }
 
     /**
@@ -190,22 +193,24 @@ final class SyncExchange {
     }
 
     private void send(
-            NodeId to, List<byte[]> statuses, List<MemberState> withMetadata, boolean prefersUdp) {
+            NodeId to,
+            List<byte[]> statuses,
+            List<Rumor.MetadataRumor> allMetadata,
+            boolean prefersUdp) {
         Message message = new Message.Gossip();
         long bytes = 0;
         for (byte[] status : statuses) {
             bytes += status.length;
         }
-        for (MemberState member : withMetadata) {
-            bytes += member.metadataBytes() + SyncResponder.RUMOR_HEADER_BYTES;
+        for (Rumor metadata : allMetadata) {
+            bytes += RumorCodec.metadataBytes(metadata) + SyncResponder.RUMOR_HEADER_BYTES;
         }
         int udpRoom = SyncResponder.MAX_UDP_PACKETS * sender.udpRoom();
         boolean isUdp = isUdpOnly() || prefersUdp && bytes <= udpRoom;
         List<byte[]> rumors = new ArrayList<>(statuses);
         long left = SyncResponder.BYTES_PER_SECOND;
-        for (MemberState member : withMetadata) {
-            left -= member.metadataBytes();
-            Rumor.Metadata metadata = member.metadataRumor();
+        for (Rumor.MetadataRumor metadata : allMetadata) {
+            left -= RumorCodec.metadataBytes(metadata);
             Rumor rumor =
                     left < 0
                             ? new Rumor.MetadataVersion(metadata.about(), metadata.version())

@@ -58,7 +58,8 @@ class EncryptionTest {
         ConfigurableApplicationContext context =
                 applications.start(
                         "shop",
-                        "gossip.discovery.security.key=" + KEY + "," + NEXT_KEY,
+                        "gossip.discovery.security.key=${GOSSIP_DISCOVERY_SECURITY_KEY},"
+                                + NEXT_KEY,
                         "GOSSIP_DISCOVERY_SECURITY_KEY=" + KEY, // an environment variable
                         "GOSSIP_KEY=" + KEY, // as in security.key: ${GOSSIP_KEY}
                         "copy={'key': '" + NEXT_KEY + "'}",
