@@ -56,7 +56,7 @@ jobs:
         with:
           persist-credentials: false
       # Debian 12 has no JDK 25.
-      - if: matrix.suite == 'oldest-boot' || matrix.suite == 'jdk25'
+      - if: matrix.suite == 'jdk25'
         uses: actions/setup-java@v5
         with:
           distribution: temurin

@@ -69,8 +69,8 @@ public final class Instances {
     }
 
     /**
-     * Returns whether a text is an http or https URL with an {@linkplain #isAllowedHost allowed}
-     * host.
+     * Returns whether a text is only a path, or an http or https URL with an {@linkplain
+     * #isAllowedHost allowed} host.
      */
     public static boolean isAllowedUrl(String url, Address node) {
         return HostRule.at(node).allowsUrl(url);

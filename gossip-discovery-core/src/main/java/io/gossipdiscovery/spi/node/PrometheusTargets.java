@@ -47,7 +47,10 @@ public final class PrometheusTargets {
             boolean hasMetrics =
                     it.hasActuator() || it.isCheckable() && !withActuator.contains(it.node());
             String address = address(it.instance());
-            if (hasMetrics && urls.add(address + " " + it.instance().metadata().get(PATH))) {
+            boolean isSwitchedOff = "-1".equals(it.instance().metadata().get(PORT));
+            if (hasMetrics
+                    && !isSwitchedOff
+                    && urls.add(address + " " + it.instance().metadata().get(PATH))) {
                 groups.add(Map.of("targets", List.of(address), "labels", labels(it)));
             }
         }

@@ -108,6 +108,9 @@ class HostileInputTest {
         GossipDiscovery node = start(Duration.ofMillis(mustTimeOut ? 300 : 30_000));
         node.register(instance("cart", "1"));
         awaitListed(node, "cart", "1");
+        Await.until(
+                "the members follow the catalog",
+                () -> !node.members().get(0).instances().isEmpty());
         List<Member> members = node.members();
         Catalog catalog = node.catalog();
         bad.deed().doTo(node);

@@ -86,6 +86,7 @@ class MonitoredInstanceTest {
                                         "management.context-path", "/",
                                         "grün/1", "x")));
         runs(instance("plain", 8081));
+        runs(instance("without-actuator", 8082).withMetadata(Map.of("management.port", "-1")));
 
         List<Map<String, Object>> groups =
                 PrometheusTargets.of(

@@ -4,9 +4,10 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spi.UrlParts;
 
-import java.net.URI;
-import java.net.URISyntaxException;
+import java.net.IDN;
+import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -26,6 +27,21 @@ public record HostRule(Address owner, Address here) {
     private static final Pattern LOOPBACK_NAME =
             Pattern.compile(
                     "(?i)((.*\\.)?localhost|localhost[46]?(\\.localdomain[46]?)?|ip(6|v6)-(localhost|loopback))\\.?");
+
+    /**
+     * Finds the host of a URL, with or without brackets. The path may be anything. A backslash may
+     * not come before it, because clients disagree about its meaning.
+     */
+    private static final Pattern URL =
+            Pattern.compile(
+                    "(?i)https?://(?:[^/?#@\\\\]*@)?(?:\\[([^]]+)]|([^/?#@:\\\\]+))(?::\\d*)?(?:[/?#].*)?");
+
+    /** A path without a host. Two slashes would begin a host. */
+    private static final Pattern PATH = Pattern.compile("/(?![/\\\\]).*");
+
+    /** The broadcast address, and the metadata service of AWS for IPv6, which is not link-local. */
+    private static final List<Address> SPECIAL =
+            List.of(Address.of("255.255.255.255", 1), Address.of("fd00:ec2::254", 1));
 
     /** Returns the rule for the instances that a node announces itself. */
     public static HostRule at(Address node) {
@@ -49,16 +65,21 @@ public record HostRule(Address owner, Address here) {
     }
 
     /**
-     * Returns whether the node may use a URL. It must have the scheme http or https, and a host
-     * that is valid and {@linkplain #allows allowed}.
+     * Returns whether the node may use a URL. It must be only a path, or have the scheme http or
+     * https and a host that is valid and {@linkplain #allows allowed}.
      */
     public boolean allowsUrl(String url) {
+        Matcher parts = URL.matcher(url);
+        if (!parts.matches()) {
+            return PATH.matcher(url).matches();
+        }
         try {
-            URI uri = new URI(url);
-            return String.valueOf(uri.getScheme()).matches("(?i)https?")
-                    && uri.getHost() != null
-                    && allows(uri.getHost().replaceFirst("^\\[(.*)]$", "$1"));
-        } catch (URISyntaxException e) {
+            // Clients accept names with letters outside ASCII and with underscores, as in Compose.
+            return allows(
+                    parts.group(1) != null
+                            ? parts.group(1)
+                            : IDN.toASCII(parts.group(2)).replace('_', 'x'));
+        } catch (IllegalArgumentException e) {
             return false;
         }
     }
@@ -83,6 +104,9 @@ public record HostRule(Address owner, Address here) {
             ip = Address.of(host, owner.port());
         } catch (IllegalArgumentException e) {
             return isSameMachine || !LOOPBACK_NAME.matcher(host).matches();
+        }
+        if (SPECIAL.contains(ip.withPort(1))) {
+            return false;
         }
         if (ip.inet().isLinkLocalAddress()) {
             return here.inet().isLinkLocalAddress() && ip.equals(owner); // a cluster on one link

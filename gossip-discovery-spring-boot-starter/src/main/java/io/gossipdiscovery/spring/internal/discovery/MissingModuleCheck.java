@@ -10,6 +10,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryClient;
 import org.springframework.cloud.client.discovery.composite.reactive.ReactiveCompositeDiscoveryClient;
 import org.springframework.cloud.client.discovery.simple.SimpleDiscoveryClient;
@@ -67,15 +68,21 @@ public final class MissingModuleCheck implements SmartInitializingSingleton {
 
     /**
      * Looks at the members of a composite client, so it finds any registry, but no client that is
-     * switched off. The simple client only has fixed addresses from the settings.
+     * switched off. The simple client only has fixed addresses from the settings. A client that the
+     * application has written itself often serves only a few external services, so it causes just a
+     * warning.
      */
-    private static void refuseOthers(List<?> members, Class<?> gossip, Class<?> simple) {
+    private void refuseOthers(List<?> members, Class<?> gossip, Class<?> simple) {
         List<String> others =
                 members.stream()
                         .filter(it -> !gossip.isInstance(it) && !simple.isInstance(it))
                         .map(it -> AopProxyUtils.ultimateTargetClass(it).getName())
                         .toList();
-        if (!others.isEmpty()) {
+        if (!others.isEmpty() && others.stream().allMatch(this::isOfApplication)) {
+            log.warn(
+                    "This application has its own discovery client beside gossip: {}. If both know a service, Spring Cloud uses only the first list. To merge the lists, add the dependency io.gossipdiscovery:gossip-discovery-migration.",
+                    String.join(", ", others));
+        } else if (!others.isEmpty()) {
             throw new MissingModuleException(
                     "This application has gossip and another registry's discovery client: "
                             + String.join(", ", others)
@@ -83,6 +90,12 @@ public final class MissingModuleCheck implements SmartInitializingSingleton {
                     "gossip-discovery-migration",
                     "It merges the lists. If you need only one registry, remove or disable the other client, or set gossip.discovery.enabled to false.");
         }
+    }
+
+    private boolean isOfApplication(String className) {
+        return AutoConfigurationPackages.has(context)
+                && AutoConfigurationPackages.get(context).stream()
+                        .anyMatch(it -> className.startsWith(it + "."));
     }
 
     private boolean hasBean(String className) {

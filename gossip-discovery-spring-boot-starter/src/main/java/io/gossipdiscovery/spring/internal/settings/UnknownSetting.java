@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -61,10 +62,7 @@ record UnknownSetting(
                         .filter(Property::mayBeOurs)
                         .toList()) {
             if (KnownSetting.ALL.stream().anyMatch(property::isBoundTo)) {
-                PLACEHOLDER
-                        .matcher(property.value())
-                        .results()
-                        .forEach(it -> inPlaceholders.add(new WrittenName(it.group(1)).identity()));
+                addPlaceholders(property.value(), environment, inPlaceholders);
             } else if (!property.isServiceVariable() && !property.isEmptyGroup()) {
                 unread.add(property);
             }
@@ -89,6 +87,24 @@ record UnknownSetting(
             }
         }
         return found;
+    }
+
+    /**
+     * Collects the names in the placeholders of a value, and in those of the values that they lead
+     * to.
+     */
+    private static void addPlaceholders(
+            String value, ConfigurableEnvironment environment, Set<String> identities) {
+        for (MatchResult placeholder : PLACEHOLDER.matcher(value).results().toList()) {
+            String name = placeholder.group(1);
+            if (identities.add(new WrittenName(name).identity())) {
+                environment.getPropertySources().stream()
+                        .flatMap(source -> Stream.ofNullable(source.getProperty(name)))
+                        .findFirst()
+                        .ifPresent(
+                                next -> addPlaceholders(next.toString(), environment, identities));
+            }
+        }
     }
 
     /**

@@ -25,6 +25,9 @@ final class WrittenName {
     /** Names that differ in at most this many letters count as misspellings of each other. */
     private static final int MAX_TYPOS = 2;
 
+    /** The fewest letters of a word that count as its abbreviation. */
+    private static final int MIN_ABBREVIATION = 3;
+
     /** The numbers in the name, which are the indexes of lists. */
     final List<String> indexes;
 
@@ -69,9 +72,8 @@ final class WrittenName {
         }
         String word = words.get(start);
         boolean isHalf =
-                isNear(word, "gossip", 1)
-                        || word.equals("discovery")
-                                && join(words, 0, start).matches("(spring(cloud)?)?");
+                (isNear(word, "gossip", 1) || word.equals("discovery"))
+                        && join(words, 0, start).matches("(spring(cloud)?)?");
         return best == 0 && isHalf ? 1 : best;
     }
 
@@ -163,10 +165,10 @@ final class WrittenName {
     }
 
     /**
-     * Returns how far a setting is from this name. A misspelling costs its number of wrong letters,
-     * of which a short name may have only one. Everything else costs more than {@link #MAX_TYPOS}.
-     * The cheapest of these is a correct name in the wrong group, which matches without the leading
-     * words.
+     * Returns how far a setting is from this name. An abbreviation costs as much as one wrong
+     * letter. A misspelling costs its number of wrong letters, of which a short name may have only
+     * one. Everything else costs more than {@link #MAX_TYPOS}. The cheapest of these is a correct
+     * name in the wrong group, which matches without the leading words.
      */
     private int cost(KnownSetting setting) {
         List<String> written = mentionsUs() ? rest : words;
@@ -179,7 +181,8 @@ final class WrittenName {
             for (int extra = 0; extra < end; extra++) {
                 for (int missing = 0; missing < real.size(); missing++) {
                     String name = join(real, missing, real.size());
-                    int typos = distance(join(written, extra, end), name);
+                    String text = join(written, extra, end);
+                    int typos = isAbbreviation(text, name, real) ? 1 : distance(text, name);
                     int moved = extra + missing;
                     boolean isMisspelling =
                             moved == 0 && typos <= Math.min(MAX_TYPOS, name.length() / 3);
@@ -188,6 +191,14 @@ final class WrittenName {
             }
         }
         return least;
+    }
+
+    /** Returns whether a name lacks only the end of its last word, as {@code bridge.token} does. */
+    private static boolean isAbbreviation(String text, String name, List<String> real) {
+        int missing = name.length() - text.length();
+        return missing > 0
+                && name.startsWith(text)
+                && missing <= real.get(real.size() - 1).length() - MIN_ABBREVIATION;
     }
 
     private static String join(List<String> words, int from, int to) {

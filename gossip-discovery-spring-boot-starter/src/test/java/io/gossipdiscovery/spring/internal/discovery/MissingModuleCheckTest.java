@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.Applications.WebApplication;
+import io.gossipdiscovery.spring.internal.discovery.shop.ShopApplication;
 import io.gossipdiscovery.spring.internal.settings.MissingModuleException;
 
 import org.junit.jupiter.api.AfterEach;
@@ -53,10 +54,21 @@ class MissingModuleCheckTest {
                         () ->
                                 applications.start(
                                         "shop",
-                                        new Class<?>[] {WebApplication.class, client},
+                                        new Class<?>[] {ShopApplication.class, client},
                                         "spring.main.lazy-initialization=true"))
                 .isInstanceOf(MissingModuleException.class)
                 .hasMessageContainingAll(client.getName(), "gossip-discovery-migration");
+    }
+
+    @Test
+    void aClientThatTheApplicationHasWrittenCausesOnlyAWarning(CapturedOutput output) {
+        applications.start("shop", new Class<?>[] {WebApplication.class, BlockingRegistry.class});
+
+        assertThat(output)
+                .containsSubsequence(
+                        "has its own discovery client",
+                        "BlockingRegistry",
+                        "gossip-discovery-migration");
     }
 
     @Test

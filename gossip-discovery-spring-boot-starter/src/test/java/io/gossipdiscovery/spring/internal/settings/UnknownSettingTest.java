@@ -163,6 +163,10 @@ class UnknownSettingTest {
         "gossip.discovery.mode=none, security.mode",
         "gossip.discovery.token-file=x, bridge.token-file",
         "gossip.discovery.bridge.tls.key=x, bridge.tls-key",
+        "gossip.discovery.bridge.token=x, bridge.token-file",
+        "gossip.discovery.bridge.tls=true, bridge.tls-certificate",
+        "gossip.discovery.bridge.tls-cert=x, bridge.tls-certificate",
+        "gossip.discovery.sites.links[1].key=x, sites.links[1].key-file",
         "gossip.verify.name=x, security.verify.name",
         "gossip.secuirty.verfy.name=x, security.verify.name",
         "security.verify.name=spiffe://shop/{service}, security.verify.name"
@@ -216,6 +220,7 @@ class UnknownSettingTest {
                 "security.key=x",
                 "shop.verify.name=x",
                 "shop.discovery.security.mode=x",
+                "shop.gossip.security.key=x",
                 "discovery.security.enabled=x",
                 "logging.level.io.gossipdiscovery.internal.encryption=debug",
                 "logging.level.io.gossipdiscovery.spring.verifiednames=debug",
@@ -258,6 +263,17 @@ class UnknownSettingTest {
         assertThat(find(variables("GOSSIP_DISCOVERY_PORT=7946")))
                 .singleElement()
                 .returns("GOSSIP_DISCOVERY_BIND_PORT", UnknownSetting::nearest);
+    }
+
+    @Test
+    void aVariableThatASettingReachesThroughSeveralPlaceholdersIsNotReported() {
+        assertThat(
+                        find(
+                                file(
+                                        "gossip.discovery.security.key=${shop.key}",
+                                        "shop.key=${GOSSIP_SECURITY_KEY:${shop.key}}"),
+                                variables("GOSSIP_SECURITY_KEY=" + SECRET)))
+                .isEmpty();
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.gossipdiscovery.bridge.internal.dns;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.bridge.internal.runtime.AllowedAddresses;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters.Count;
 import io.gossipdiscovery.bridge.internal.runtime.RemoteInstances;
@@ -74,11 +75,14 @@ public final class DnsAnswers {
     private final BridgeContext context;
     private final BooleanSupplier isReady;
     private final DnsZone zone;
-    private final HostAddresses hosts = new HostAddresses(InetAddress::getByName);
+    private final HostAddresses hosts;
     private final Name domain;
     private final SOARecord soa;
 
     public DnsAnswers(BridgeContext context, BooleanSupplier isReady) {
+        hosts =
+                new HostAddresses(
+                        name -> AllowedAddresses.of(name, context.node().self().address()).get(0));
         this.context = context;
         this.isReady = isReady;
         zone = new DnsZone(context.node(), context.config());

@@ -38,7 +38,7 @@ public final class EurekaApi implements Handler {
     private final BridgeContext context;
     private final GossipDiscovery node;
     private final ReadinessTracker startup;
-    private final HostNameCache names = new HostNameCache();
+    private final HostNameCache names;
     private final ClientPortMonitor portMonitor;
     private final Registry registry;
     private final Listing listing;
@@ -48,6 +48,7 @@ public final class EurekaApi implements Handler {
         this.context = context;
         this.startup = startup;
         node = context.node();
+        names = new HostNameCache(node.self().address());
         portMonitor = new ClientPortMonitor(context, names);
         registry = portMonitor.registry();
         listing = new Listing(node, names);

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.bridge.internal.registry;
 
+import io.gossipdiscovery.bridge.internal.runtime.AllowedAddresses;
+import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.spi.LruMap;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -27,6 +29,7 @@ public final class HostNameCache implements AutoCloseable {
     private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     private final Map<String, Name> names = new LruMap<>(MAX_NAMES);
+    private final Address node;
     private final AtomicLong version = new AtomicLong();
     private final ThreadPoolExecutor threads =
             new ThreadPoolExecutor(
@@ -43,7 +46,9 @@ public final class HostNameCache implements AutoCloseable {
         volatile @Nullable InetAddress address;
     }
 
-    public HostNameCache() {
+    /** Creates the cache for the node at an address. */
+    public HostNameCache(Address node) {
+        this.node = node;
         threads.allowCoreThreadTimeOut(true);
     }
 
@@ -75,7 +80,7 @@ public final class HostNameCache implements AutoCloseable {
 
     private void lookUp(String host, Name name) {
         try {
-            List<InetAddress> all = List.of(InetAddress.getAllByName(host));
+            List<InetAddress> all = AllowedAddresses.of(host, node);
             InetAddress last = name.address;
             if (last == null || !all.contains(last)) {
                 name.address = all.get(0);
