@@ -15,6 +15,7 @@ import io.gossipdiscovery.model.Address;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -28,6 +29,7 @@ import java.util.stream.Stream;
  * An attacker on the way diverts, alters and repeats all packets of a running cluster, but has no
  * key. As long as some packets arrive, no node becomes suspect.
  */
+@Tag("slow")
 class WiretapTest {
     private static final int NODES = 4;
     private static final Address ATTACKER = Address.parse("127.0.0.66:7946");

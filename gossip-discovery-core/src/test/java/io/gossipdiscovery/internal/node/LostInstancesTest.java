@@ -10,6 +10,7 @@ import io.gossipdiscovery.internal.transport.Transport;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -26,6 +27,7 @@ import java.util.concurrent.locks.LockSupport;
 /**
  * Two nodes lose their gossip. Only an instance that may still answer calls stays a last resort.
  */
+@Tag("slow")
 class LostInstancesTest {
     @RegisterExtension final Nodes nodes = new Nodes();
     private volatile boolean isCut;

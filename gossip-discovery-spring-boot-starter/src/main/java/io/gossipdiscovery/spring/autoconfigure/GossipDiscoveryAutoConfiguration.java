@@ -35,6 +35,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
@@ -197,7 +198,11 @@ public final class GossipDiscoveryAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
     MissingModuleCheck gossipMissingModuleCheck(ApplicationContext context) {
-        return new MissingModuleCheck(context);
+        return new MissingModuleCheck(
+                context,
+                AutoConfigurationPackages.has(context)
+                        ? AutoConfigurationPackages.get(context)
+                        : List.of());
     }
 
     @Bean

@@ -12,19 +12,18 @@ import org.junit.jupiter.api.Tag;
 import java.time.Duration;
 
 /** A node comes and goes again and again. */
+@Tag("slow")
 class FlappingTest {
     private static final int FLAPPING = 4;
     private static final Duration FIVE_SECONDS = Duration.ofSeconds(5);
 
     @RandomSeeds(2)
-    @Tag("slow")
     void callersAvoidANodeThatKeepsRestarting(long seed) {
         SimCluster cluster = Scenario.formed(16, seed, "crash loop");
         flap(cluster, () -> cluster.crash(FLAPPING), () -> cluster.start(FLAPPING));
     }
 
     @RandomSeeds(2)
-    @Tag("slow")
     void callersAvoidANodeThatKeepsLosingItsNetwork(long seed) {
         SimCluster cluster = Scenario.formed(16, seed, "flapping link");
         flap(cluster, () -> cluster.network().isolate(FLAPPING), cluster.network()::heal);

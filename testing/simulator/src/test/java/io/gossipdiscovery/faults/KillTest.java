@@ -10,9 +10,12 @@ import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.network.LinkQuality;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
 
+import org.junit.jupiter.api.Tag;
+
 import java.time.Duration;
 
 /** A process ends, but its machine runs on: it refuses connections and closes lifelines. */
+@Tag("slow")
 class KillTest {
     private static final int KILLED = 1;
 

@@ -12,11 +12,14 @@ import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.network.LinkQuality;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
 
+import org.junit.jupiter.api.Tag;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
 /** Packets are lost, damaged, or do not pass some links. */
+@Tag("slow")
 class NetworkFaultTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 

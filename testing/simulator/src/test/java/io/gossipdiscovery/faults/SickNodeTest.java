@@ -11,12 +11,14 @@ import io.gossipdiscovery.sim.runtime.SimAddresses;
 import io.gossipdiscovery.sim.trace.TraceListener;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Nodes that lose what they receive suspect healthy nodes. Callers must go on using these. */
+@Tag("slow")
 class SickNodeTest {
     private static final int NODES = 20;
     private static final Duration TWENTY_SECONDS = Duration.ofSeconds(20);

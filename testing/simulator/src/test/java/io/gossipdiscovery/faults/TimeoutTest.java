@@ -14,12 +14,12 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** Timeouts follow the measured round trips, and nothing else that happens in the cluster. */
+@Tag("slow")
 class TimeoutTest {
     /** Three attempts of 200 ms, and a little for the checks of the simulator. */
     private static final Duration NORMAL_PROBE = Duration.ofMillis(650);
 
     @RandomSeeds(3)
-    @Tag("slow")
     void aMachineThatIsLostInARolloutIsSuspectedAsFastAsEver(long seed) {
         SimCluster cluster = SimCluster.of(90).seed(seed).scenario("rollout").build();
         for (int node = 0; node < 60; node++) {
@@ -65,7 +65,6 @@ class TimeoutTest {
 
     /** Replies take longer than a whole probe with the configured timeout. */
     @RandomSeeds(1)
-    @Tag("slow")
     void aLargeClusterThatBecomesSlowSuspectsNobody(long seed) {
         SimCluster cluster = Scenario.formed(250, seed, "slow cluster");
         for (int millis = 100; millis <= 500; millis += 100) {
@@ -76,7 +75,6 @@ class TimeoutTest {
     }
 
     @RandomSeeds(1)
-    @Tag("slow")
     void aLargeClusterThatStartsSlowlySuspectsNobody(long seed) {
         SimCluster cluster = SimCluster.of(250).seed(seed).quality(delay(1, 300)).build();
         cluster.startAll();

@@ -9,10 +9,13 @@ import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.network.LinkQuality;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
 
+import org.junit.jupiter.api.Tag;
+
 import java.time.Duration;
 import java.util.List;
 
 /** Push, pull and push-pull. */
+@Tag("slow")
 class DisseminationModeTest {
     private static final int NODES = 64;
 

@@ -9,11 +9,14 @@ import io.gossipdiscovery.config.ProbeConfig;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
 
+import org.junit.jupiter.api.Tag;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeSet;
 
 /** Nodes start and find each other through their seeds. */
+@Tag("slow")
 class FormationTest {
     @RandomSeeds(5)
     void threeNodesFindEachOther(long seed) {

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /** What it costs if one node holds 2,000 instances. All of them have about 190 kB. */
+@Tag("slow")
 class HeldInstancesTest {
     private static final int HOLDER = 3;
 
@@ -35,7 +36,6 @@ class HeldInstancesTest {
     private SimCluster cluster;
 
     @Test
-    @Tag("slow")
     void oneChangeCostsAHundredNodesLessThan100Kilobytes() {
         start(100);
 

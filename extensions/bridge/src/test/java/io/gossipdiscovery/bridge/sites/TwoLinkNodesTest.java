@@ -20,6 +20,7 @@ import io.gossipdiscovery.model.Instance;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -31,6 +32,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Each link node of eu polls an exporter of its own, so a test can make these disagree. */
+@Tag("slow")
 class TwoLinkNodesTest {
     private static final String ORDERS = "orders--us";
 

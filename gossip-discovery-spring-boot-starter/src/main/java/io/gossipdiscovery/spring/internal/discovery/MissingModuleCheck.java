@@ -10,7 +10,6 @@ import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryClient;
 import org.springframework.cloud.client.discovery.composite.reactive.ReactiveCompositeDiscoveryClient;
 import org.springframework.cloud.client.discovery.simple.SimpleDiscoveryClient;
@@ -34,8 +33,15 @@ public final class MissingModuleCheck implements SmartInitializingSingleton {
     private static final Logger log = LoggerFactory.getLogger(MissingModuleCheck.class);
 
     private final ApplicationContext context;
+    private final List<String> applicationPackages;
 
-    public MissingModuleCheck(ApplicationContext context) {
+    /**
+     * Creates the check for one context.
+     *
+     * @param applicationPackages the packages in or below which the application has its own classes
+     */
+    public MissingModuleCheck(ApplicationContext context, List<String> applicationPackages) {
+        this.applicationPackages = applicationPackages;
         this.context = context;
     }
 
@@ -93,9 +99,7 @@ public final class MissingModuleCheck implements SmartInitializingSingleton {
     }
 
     private boolean isOfApplication(String className) {
-        return AutoConfigurationPackages.has(context)
-                && AutoConfigurationPackages.get(context).stream()
-                        .anyMatch(it -> className.startsWith(it + "."));
+        return applicationPackages.stream().anyMatch(it -> className.startsWith(it + "."));
     }
 
     private boolean hasBean(String className) {

@@ -8,6 +8,7 @@ import com.jayway.jsonpath.JsonPath;
 import io.gossipdiscovery.spring.Applications;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -16,6 +17,7 @@ import org.springframework.web.client.RestClient;
 import java.time.Duration;
 
 /** Meters of the node, over HTTP. */
+@Tag("slow")
 class MetersTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final String EXPOSED =

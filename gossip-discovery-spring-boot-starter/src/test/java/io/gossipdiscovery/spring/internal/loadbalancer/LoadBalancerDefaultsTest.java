@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.node.GossipNode;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,6 +20,7 @@ import org.springframework.mock.env.MockEnvironment;
 import java.time.Duration;
 import java.util.Map;
 
+@Tag("slow")
 class LoadBalancerDefaultsTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 

@@ -6,6 +6,7 @@ import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.spring.Applications;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.SpringBootConfiguration;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 
 /** A {@code @SpringBootTest} without discovery settings finds no other node. */
+@Tag("slow")
 class TestIsolationTest {
     private static final String REQUIRED = "gossip.discovery.join.required";
 
