@@ -44,10 +44,16 @@ final class TestCluster implements BeforeEachCallback, AfterEachCallback {
         return cluster.log().generation(FAULTY);
     }
 
-    /** Waits while network faults are active, and checks that each of them matched packets. */
+    /**
+     * Waits while network faults are active: for the given time, and then until each of them has
+     * matched packets. Nodes use TCP at random times, so a rule for TCP may match only later.
+     */
     void pauseWithFaults(Duration time) {
         RealCluster.pause(time);
-        assertThat(faults().lowestCounter()).as("packets that matched each fault").isPositive();
+        RealCluster.await(
+                "each fault has matched packets",
+                () -> faults().lowestCounter() > 0,
+                faults()::lowestCounter);
     }
 
     /** Removes all network faults and waits until all nodes know each other again. */
