@@ -6,7 +6,8 @@ import javax.net.ssl.SSLContext;
 
 /**
  * Secures load-balanced calls with TLS. While an application has such a bean, its load balancer
- * chooses only instances that announce TLS. Implementations are thread-safe and do not block.
+ * chooses only instances that announce TLS. Implementations are thread-safe and do not block. Only
+ * this library implements this interface.
  */
 public interface CallSecurity {
 

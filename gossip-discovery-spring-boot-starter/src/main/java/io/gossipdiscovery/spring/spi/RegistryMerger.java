@@ -12,6 +12,7 @@ import java.util.Optional;
 /**
  * Merges the instances of another registry with those of gossip. An application that has another
  * registry's discovery client does not start without such a bean. Implementations are thread-safe.
+ * Only this library implements this interface.
  */
 public interface RegistryMerger {
 

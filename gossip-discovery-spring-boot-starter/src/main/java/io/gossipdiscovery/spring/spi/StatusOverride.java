@@ -5,7 +5,7 @@ import io.gossipdiscovery.model.InstanceStatus;
 /**
  * Lets an operator override the status of all instances that this application has registered. The
  * bean exists if the application registers itself, and does nothing until it has. Thread-safe. Only
- * this library implements this interface.
+ * this library implements this interface. Only this library implements this interface.
  */
 public interface StatusOverride {
 
