@@ -26,7 +26,8 @@ import java.util.List;
  * <p>Works while the application starts, too. In the first seconds, a look-up {@linkplain
  * GossipNode#awaitCatalog waits} for the node to join.
  */
-public final class GossipDiscoveryClient implements DiscoveryClient {
+// Not final, because an aspect of the application may need a subclass as its proxy.
+public class GossipDiscoveryClient implements DiscoveryClient {
     private static final Logger log = LoggerFactory.getLogger(GossipDiscoveryClient.class);
 
     private final GossipNode node;

@@ -11,7 +11,8 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** Adapts a {@link GossipDiscoveryClient} to Spring Cloud's reactive API. */
-public final class GossipReactiveDiscoveryClient implements ReactiveDiscoveryClient {
+// Not final, because an aspect of the application may need a subclass as its proxy.
+public class GossipReactiveDiscoveryClient implements ReactiveDiscoveryClient {
     private final GossipDiscoveryClient client;
 
     /** Creates a client that gives the same answers as {@code client}, and never blocks. */

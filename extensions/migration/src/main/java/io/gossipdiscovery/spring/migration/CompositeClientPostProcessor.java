@@ -17,8 +17,9 @@ final class CompositeClientPostProcessor implements BeanPostProcessor {
         this.merger = merger;
     }
 
+    /** Runs before an aspect of the application can hide the composite behind a proxy. */
     @Override
-    public Object postProcessAfterInitialization(Object bean, String name) {
+    public Object postProcessBeforeInitialization(Object bean, String name) {
         if (bean.getClass() == CompositeDiscoveryClient.class) {
             MergingDiscoveryClient.install((CompositeDiscoveryClient) bean, merger::getObject);
         }

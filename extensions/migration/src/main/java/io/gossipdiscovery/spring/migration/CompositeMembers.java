@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.migration;
 
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.core.Ordered;
 
 import java.util.List;
@@ -23,17 +24,19 @@ record CompositeMembers<C extends Ordered>(
      */
     static <C extends Ordered> Optional<CompositeMembers<C>> of(
             List<C> all, Class<?> gossipType, Class<?> fixedType) {
-        List<C> before = all.stream().takeWhile(fixedType::isInstance).toList();
+        List<C> before = all.stream().takeWhile(it -> is(fixedType, it)).toList();
         List<C> rest = all.subList(before.size(), all.size());
-        List<C> after = rest.stream().filter(fixedType::isInstance).toList();
+        List<C> after = rest.stream().filter(it -> is(fixedType, it)).toList();
         List<C> others =
-                rest.stream()
-                        .filter(it -> !fixedType.isInstance(it) && !gossipType.isInstance(it))
-                        .toList();
+                rest.stream().filter(it -> !is(fixedType, it) && !is(gossipType, it)).toList();
         return rest.stream()
-                .filter(it -> gossipType.isInstance(it) && !others.isEmpty())
+                .filter(it -> is(gossipType, it) && !others.isEmpty())
                 .findFirst()
                 .map(gossip -> new CompositeMembers<>(before, gossip, others, after));
+    }
+
+    private static boolean is(Class<?> type, Object client) {
+        return type.isAssignableFrom(AopProxyUtils.ultimateTargetClass(client));
     }
 
     boolean prefersGossip() {

@@ -10,6 +10,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryClient;
 import org.springframework.cloud.client.discovery.composite.reactive.ReactiveCompositeDiscoveryClient;
 import org.springframework.cloud.client.discovery.simple.SimpleDiscoveryClient;
@@ -48,21 +50,23 @@ public final class MissingModuleCheck implements SmartInitializingSingleton {
     @Override
     public void afterSingletonsInstantiated() {
         if (!hasBean(RegistryMerger.class.getName())) {
-            context.getBeanProvider(CompositeDiscoveryClient.class)
-                    .forEach(
-                            it ->
-                                    refuseOthers(
-                                            it.getDiscoveryClients(),
-                                            GossipDiscoveryClient.class,
-                                            SimpleDiscoveryClient.class));
+            for (Object bean : context.getBeansOfType(DiscoveryClient.class).values()) {
+                if (withoutProxy(bean) instanceof CompositeDiscoveryClient composite) {
+                    refuseOthers(
+                            composite.getDiscoveryClients(),
+                            GossipDiscoveryClient.class,
+                            SimpleDiscoveryClient.class);
+                }
+            }
             if (ClassUtils.isPresent("reactor.core.publisher.Flux", context.getClassLoader())) {
-                context.getBeanProvider(ReactiveCompositeDiscoveryClient.class)
-                        .forEach(
-                                it ->
-                                        refuseOthers(
-                                                it.getDiscoveryClients(),
-                                                GossipReactiveDiscoveryClient.class,
-                                                SimpleReactiveDiscoveryClient.class));
+                for (Object bean : context.getBeansOfType(ReactiveDiscoveryClient.class).values()) {
+                    if (withoutProxy(bean) instanceof ReactiveCompositeDiscoveryClient composite) {
+                        refuseOthers(
+                                composite.getDiscoveryClients(),
+                                GossipReactiveDiscoveryClient.class,
+                                SimpleReactiveDiscoveryClient.class);
+                    }
+                }
             }
         }
         // Admin still works without the module, and no call goes wrong, so a warning is enough.
@@ -81,8 +85,9 @@ public final class MissingModuleCheck implements SmartInitializingSingleton {
     private void refuseOthers(List<?> members, Class<?> gossip, Class<?> simple) {
         List<String> others =
                 members.stream()
-                        .filter(it -> !gossip.isInstance(it) && !simple.isInstance(it))
-                        .map(it -> AopProxyUtils.ultimateTargetClass(it).getName())
+                        .map(AopProxyUtils::ultimateTargetClass)
+                        .filter(it -> !gossip.isAssignableFrom(it) && !simple.isAssignableFrom(it))
+                        .map(Class::getName)
                         .toList();
         if (!others.isEmpty() && others.stream().allMatch(this::isOfApplication)) {
             log.warn(
@@ -96,6 +101,11 @@ public final class MissingModuleCheck implements SmartInitializingSingleton {
                     "gossip-discovery-migration",
                     "It merges the lists. If you need only one registry, remove or disable the other client, or set gossip.discovery.enabled to false.");
         }
+    }
+
+    private static Object withoutProxy(Object bean) {
+        Object target = AopProxyUtils.getSingletonTarget(bean);
+        return target == null ? bean : withoutProxy(target);
     }
 
     private boolean isOfApplication(String className) {

@@ -32,8 +32,8 @@ import java.util.Set;
  * shutdown, an instance that is {@code UP} becomes {@code DRAINING}. Any other status stays.
  * Thread-safe.
  */
-public final class GossipServiceRegistry
-        implements ServiceRegistry<GossipRegistration>, SmartLifecycle {
+// Not final, because an aspect of the application may need a subclass as its proxy.
+public class GossipServiceRegistry implements ServiceRegistry<GossipRegistration>, SmartLifecycle {
     /** Value for {@link #setStatus} that removes a status override. */
     public static final String CANCEL_OVERRIDE = "CANCEL_OVERRIDE";
 

@@ -10,7 +10,10 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactoryInitializer;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.boot.context.properties.bind.BindException;
+import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.UnboundConfigurationPropertiesException;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 
@@ -67,6 +70,7 @@ public final class SettingsCheck implements BeanFactoryInitializer<ListableBeanF
             }
         }
         refuse(unknown.stream().filter(UnknownSetting::isSecurity).toList());
+        requireKeysWithoutGap();
         requireVerifiedNames(PREFIX + ".security.verify.bundle");
         requireVerifiedNames(PREFIX + ".security.verify.name");
         hasPassed = true;
@@ -84,6 +88,21 @@ public final class SettingsCheck implements BeanFactoryInitializer<ListableBeanF
                                                     .formatted(
                                                             it.source(), it.name(), it.nearest()))
                             .collect(Collectors.joining(System.lineSeparator())));
+        }
+    }
+
+    /** Spring Boot's own report about a list with a gap would print the keys. */
+    private void requireKeysWithoutGap() {
+        String property = PREFIX + ".security.key";
+        try {
+            Binder.get(context.getEnvironment()).bind(property, Bindable.listOf(String.class));
+        } catch (BindException e) {
+            if (e.getCause() instanceof UnboundConfigurationPropertiesException) {
+                throw new InvalidGossipPropertyException(
+                        property,
+                        "is a list whose indexes have a gap",
+                        "Number the keys from 0 without a gap, and set all of them in the same place.");
+            }
         }
     }
 

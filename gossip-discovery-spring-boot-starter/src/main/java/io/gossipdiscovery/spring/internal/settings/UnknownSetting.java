@@ -191,7 +191,10 @@ record UnknownSetting(
                                                         "["
                                                                 + indexes.get(indexes.size() - 1)
                                                                 + "]"));
-                case MAP -> alone.containsDescendantOf(real) == ConfigurationPropertyState.PRESENT;
+                // A key that is indented too far must not become public metadata.
+                case MAP ->
+                        alone.containsDescendantOf(real) == ConfigurationPropertyState.PRESENT
+                                && !written.isKey(value());
             };
         }
 

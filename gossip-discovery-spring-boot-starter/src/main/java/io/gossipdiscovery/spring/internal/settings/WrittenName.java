@@ -17,6 +17,9 @@ final class WrittenName {
     private static final Pattern SEPARATOR = Pattern.compile("[^A-Za-z0-9]+|(?<=[a-z])(?=[A-Z])");
     private static final Pattern INDEX = Pattern.compile("\\d{1,9}");
 
+    /** 32 bytes in Base64. */
+    private static final Pattern KEY = Pattern.compile("[A-Za-z0-9+/]{43}");
+
     /** Words that make an unknown setting below our prefix a security setting. */
     private static final Pattern SECURITY_WORD =
             Pattern.compile(
@@ -119,6 +122,9 @@ final class WrittenName {
         if (identity().endsWith("verifyname") && value.contains("{service}")) {
             return true;
         }
+        if (isBelowPrefix() && isKey(value)) {
+            return true;
+        }
         String text = String.join("", rest);
         if (!isBelowPrefix()) {
             return isPrefixFirst && !words.get(0).equals("discovery") && hasSecurityGroup()
@@ -135,6 +141,13 @@ final class WrittenName {
         return hasSecurityGroup()
                 || rest.stream().anyMatch(SECURITY_WORD.asMatchPredicate())
                 || text.endsWith("mode") && value.matches("(?i)none|auto");
+    }
+
+    /**
+     * Returns whether the name ends like that of the cluster's key, and the value looks like one.
+     */
+    boolean isKey(String value) {
+        return identity().endsWith("securitykey") && KEY.matcher(value).find();
     }
 
     private boolean hasSecurityGroup() {

@@ -2,23 +2,35 @@ package io.gossipdiscovery.spring.internal.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.Applications.WebApplication;
 import io.gossipdiscovery.spring.internal.discovery.shop.ShopApplication;
 import io.gossipdiscovery.spring.internal.settings.MissingModuleException;
 
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.aop.Advisor;
+import org.springframework.aop.config.AopConfigUtils;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.aop.support.NameMatchMethodPointcutAdvisor;
+import org.springframework.aop.support.RootClassFilter;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Role;
 
 import reactor.core.publisher.Flux;
 
@@ -82,6 +94,22 @@ class MissingModuleCheckTest {
         assertThat(shop.getBean(DiscoveryClient.class).getInstances("stock")).hasSize(1);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anAspectNeitherStopsTheStartNorHidesAnotherClient(boolean usesSubclasses) {
+        String proxies = "spring.aop.proxy-target-class=" + usesSubclasses;
+
+        ConfigurableApplicationContext shop =
+                applications.start(
+                        "shop", new Class<?>[] {ShopApplication.class, Aspect.class}, proxies);
+
+        assertThat(AopUtils.isAopProxy(shop.getBean("gossipDiscoveryClient"))).isTrue();
+        await().until(() -> shop.getBean(DiscoveryClient.class).getInstances("shop").size() == 1);
+        Class<?>[] withOther = {ShopApplication.class, Aspect.class, BlockingRegistry.class};
+        assertThatThrownBy(() -> applications.start("shop", withOther, proxies))
+                .isInstanceOf(MissingModuleException.class);
+    }
+
     @Test
     void eurekaAloneNeedsNoModule() {
         assertThat(startWithEureka("gossip.discovery.enabled=false").isRunning()).isTrue();
@@ -98,7 +126,26 @@ class MissingModuleCheckTest {
                 "logging.level.com.netflix=off");
     }
 
-    static final class BlockingRegistry implements DiscoveryClient {
+    /** Gives each discovery client a proxy, as an aspect for tracing or timing would. */
+    static final class Aspect {
+        @Bean
+        @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+        static Advisor onEachLookUp() {
+            NameMatchMethodPointcutAdvisor advisor =
+                    new NameMatchMethodPointcutAdvisor(
+                            (MethodInterceptor) MethodInvocation::proceed);
+            advisor.setMappedNames("getInstances");
+            advisor.setClassFilter(new RootClassFilter(DiscoveryClient.class));
+            return advisor;
+        }
+
+        @Bean
+        static BeanDefinitionRegistryPostProcessor proxies() {
+            return AopConfigUtils::registerAutoProxyCreatorIfNecessary;
+        }
+    }
+
+    static class BlockingRegistry implements DiscoveryClient {
         @Override
         public String description() {
             return "blocking";

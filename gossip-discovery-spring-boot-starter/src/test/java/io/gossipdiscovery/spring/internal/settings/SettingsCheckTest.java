@@ -78,6 +78,22 @@ class SettingsCheckTest {
     }
 
     @Test
+    void aGapInTheListOfKeysIsReportedWithoutTheKey(CapturedOutput output) {
+        startFails("gossip.discovery.security.key[1]=" + KEY);
+
+        assertThat(output).contains("indexes have a gap").doesNotContain(KEY);
+    }
+
+    @Test
+    void aKeyThatIsIndentedTooFarDoesNotBecomeMetadata(CapturedOutput output) {
+        startFails("gossip.discovery.metadata.security.key=" + KEY);
+
+        assertThat(output)
+                .contains("metadata.security.key to gossip.discovery.security.key")
+                .doesNotContain(KEY);
+    }
+
+    @Test
     void theFileOfAProfileIsChecked(CapturedOutput output) throws IOException {
         Files.writeString(directory.resolve("application-prod.yaml"), YAML);
         String location = "--spring.config.additional-location=" + directory.toUri();
