@@ -76,6 +76,11 @@
             <artifactId>feign-core</artifactId>
             <optional>true</optional>
         </dependency>
+        <dependency>
+            <groupId>org.springframework.cloud</groupId>
+            <artifactId>spring-cloud-openfeign-core</artifactId>
+            <optional>true</optional>
+        </dependency>
         <!-- Turned off in our tests by application.properties. The integration tests use it. -->
         <dependency>
             <groupId>org.springframework.cloud</groupId>

@@ -14,7 +14,7 @@ groups:
           summary: "{{ $labels.gossip_service }} has no callable instance"
           description: "Calls to it fail in {{ $value }} applications, unless they go to another site. Look at its log. If you removed the service on purpose, restart its callers."
 
-      # A few errors make a caller avoid an instance for some seconds. So this needs 8 of 10 minutes.
+      # A short fault needs nobody's attention. So this needs 8 of 10 minutes.
       - alert: GossipInstanceAvoided
         expr: |
           count by (gossip_cluster, namespace, gossip_service) (

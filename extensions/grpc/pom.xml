@@ -35,6 +35,12 @@
             <version>${grpc.version}</version>
             <scope>provided</scope>
         </dependency>
+        <dependency>
+            <groupId>io.grpc</groupId>
+            <artifactId>grpc-util</artifactId>
+            <version>${grpc.version}</version>
+            <scope>provided</scope>
+        </dependency>
         <!-- Optional, so that plain Java needs no Spring. -->
         <dependency>
             <groupId>io.gossipdiscovery</groupId>

@@ -129,9 +129,9 @@ public final class SuspicionConfig {
 
     /**
      * Sets the number of flaps after which callers avoid a member. A flap is a restart without a
-     * graceful leave, or a return after being declared dead. Each must be within a minute of the
-     * previous one. Members on the same machine never count as flapping. 0 to 100. 0 turns this
-     * off. Default 3.
+     * graceful leave, or a return after a pause or after being declared dead. The count starts
+     * again once the member has been running for a minute. Members on the same machine never count
+     * as flapping. 0 to 100. 0 turns this off. Default 3.
      */
     public SuspicionConfig withFlapLimit(int flapLimit) {
         return new SuspicionConfig(

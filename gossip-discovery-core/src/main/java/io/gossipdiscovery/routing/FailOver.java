@@ -2,23 +2,24 @@ package io.gossipdiscovery.routing;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.Site;
-import io.gossipdiscovery.model.Instance;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
  * The calls to a service that go to other sites. Immutable.
  *
- * <p>Fail-over, spill-over and the way back are one rule, without timers. If this site has no
- * instance to call, all instances of the first other site that has some get the calls. If it has
- * fewer than the service {@linkplain Site#MIN_INSTANCES needs}, one instance of another site stands
- * in for each missing one. So with one of six back, that one gets a sixth of the calls.
+ * <p>If this site has no instance to call, the first other site that has some gets the calls. If it
+ * has fewer than the service {@linkplain Site#MIN_INSTANCES needs}, one instance of another site
+ * stands in for each missing one. So with one of six back, that one gets a sixth of the calls.
  *
  * @param here number of instances of this site that get calls
  * @param needed number of instances that the service needs here; 1 if no instance here says so
@@ -39,13 +40,14 @@ public record FailOver(int here, int needed, Map<String, Double> shares) {
         if (here == 0) {
             return "none here, all calls go to " + String.join(" and ", shares.keySet());
         }
+        String cause = here < needed ? here + " of " + needed + " here, " : here + " here, but ";
         return shares.entrySet().stream()
                 .map(
                         it ->
                                 Math.max(1, Math.round(100 * it.getValue()))
                                         + " % of calls go to "
                                         + it.getKey())
-                .collect(Collectors.joining(", ", here + " of " + needed + " here, ", ""));
+                .collect(Collectors.joining(", ", cause, ""));
     }
 
     /** Returns the number of instances that a service needs, from the word of its local ones. */
@@ -54,37 +56,41 @@ public record FailOver(int here, int needed, Map<String, Double> shares) {
     }
 
     /**
-     * Returns the entries that get calls. Each gets an equal part.
-     *
-     * @param equals entries that are equally good: the local ones, then those of each site in order
+     * Returns the list for a client that knows no priorities, and gives each element an equal part
+     * of the calls. That is the first level, and standby instances in place of missing ones.
      */
-    static List<CatalogEntry> select(List<CatalogEntry> equals, int needed) {
-        List<CatalogEntry> called = new ArrayList<>();
-        for (CatalogEntry entry : equals) {
-            if (entry.site().equals(equals.get(0).site())) {
-                called.add(entry);
-            } else if (equals.get(0).site().isEmpty()) {
-                int places = Math.min(entry.instanceCount(), needed - called.size());
-                for (int place = 1; place <= places; place++) {
-                    called.add(place == 1 ? entry : copy(entry, place));
-                }
-            }
+    static <E> List<E> select(
+            List<E> all,
+            Function<E, Candidate<?>> candidate,
+            Function<E, Target> target,
+            int needed) {
+        List<List<E>> levels = Level.split(all, candidate);
+        if (levels.isEmpty()) {
+            return List.of();
         }
+        List<E> called = new ArrayList<>(levels.get(0));
+        if (!candidate.apply(called.get(0)).site().isEmpty()) {
+            // Nothing is here, so an ingress need not be listed several times to get its share.
+            Set<Target> seen = new HashSet<>();
+            called.removeIf(it -> !seen.add(target.apply(it)));
+            return called;
+        }
+        levels.stream()
+                .skip(1)
+                .flatMap(List::stream)
+                .filter(it -> candidate.apply(it).priority() == Priority.STANDBY)
+                .limit(Math.max(0, needed - called.size()))
+                .forEach(called::add);
         return called;
     }
 
-    /** An ingress stands in for several instances, so a list has it several times. */
-    private static CatalogEntry copy(CatalogEntry ingress, int place) {
-        Instance instance = ingress.instance().withId("ingress-" + place);
-        return new CatalogEntry(ingress.node(), ingress.status(), false, instance, ingress.hold());
-    }
-
-    /** Returns empty if all entries are local. */
-    static Optional<FailOver> of(List<CatalogEntry> called, int needed) {
+    /** Returns empty if all candidates are local. */
+    static Optional<FailOver> of(List<Candidate<CatalogEntry>> called, int needed) {
         Map<String, Double> shares = new LinkedHashMap<>();
-        called.forEach(it -> it.site().ifPresent(site -> shares.merge(site, 1.0, Double::sum)));
+        called.forEach(it -> shares.merge(it.site(), 1.0, Double::sum));
+        int here = shares.getOrDefault("", 0.0).intValue();
+        shares.remove("");
         shares.replaceAll((site, count) -> count / called.size());
-        int here = (int) called.stream().filter(it -> it.site().isEmpty()).count();
         return shares.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new FailOver(here, needed, shares));

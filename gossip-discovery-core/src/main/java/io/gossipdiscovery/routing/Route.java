@@ -5,62 +5,99 @@ import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.model.Instance;
 
 import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.function.Function;
 
 /**
  * The instances of a service that get calls, and the reason for each one that is left out.
  * Immutable. A {@link Router} returns the same object while nothing changes.
  */
 public final class Route {
-    static final Route EMPTY =
-            new Route(List.of(), Map.of(), Map.of(), false, Optional.empty(), false);
+    static final Route EMPTY = of(List.of(), 1, Map.of(), List.of());
 
-    /** Maximum number of ejected instances of other sites that are checked. The others wait. */
-    private static final int MAX_REMOTE_CHECKS = 4;
+    private final List<Candidate<CatalogEntry>> candidates;
+    private final int needed;
 
+    /** For each instance of the service, the reason that applies if it gets no calls. */
+    private final Map<CatalogEntry, Reason> reasons;
+
+    private final List<CatalogEntry> remote;
     private final List<CatalogEntry> entries;
     private final List<Instance> instances;
     private final Map<CatalogEntry, Reason> leftOut;
     private final Map<CatalogEntry, Reason> remoteLeftOut;
     private final boolean isFallback;
     private final Optional<FailOver> failOver;
-    private final List<CatalogEntry> needed;
 
-    /** The last argument says whether fewer instances get calls than the service needs. */
-    Route(
-            List<CatalogEntry> entries,
-            Map<CatalogEntry, Reason> leftOut,
-            Map<CatalogEntry, Reason> remoteLeftOut,
-            boolean isFallback,
-            Optional<FailOver> failOver,
-            boolean isShort) {
-        this.entries = List.copyOf(entries);
-        this.instances = entries.stream().map(CatalogEntry::instance).toList();
-        this.leftOut = Collections.unmodifiableMap(leftOut);
-        this.remoteLeftOut = Collections.unmodifiableMap(remoteLeftOut);
-        this.isFallback = isFallback;
+    private Route(
+            List<Candidate<CatalogEntry>> candidates,
+            int needed,
+            Map<CatalogEntry, Reason> reasons,
+            List<CatalogEntry> remote,
+            List<Candidate<CatalogEntry>> called,
+            Optional<FailOver> failOver) {
+        this.candidates = List.copyOf(candidates);
+        this.needed = needed;
+        this.reasons = reasons;
+        this.remote = remote;
         this.failOver = failOver;
-        List<CatalogEntry> ejected = ejected(leftOut).filter(it -> it.site().isEmpty()).toList();
-        int avoided = ejected.size() + Collections.frequency(leftOut.values(), Reason.FLAPPING);
-        boolean lacksSome = isFallback || isShort || failOver.isPresent();
-        Stream<CatalogEntry> ofOtherSites =
-                Stream.concat(
-                        ejected(leftOut).filter(it -> it.site().isPresent()),
-                        lacksSome ? ejected(remoteLeftOut) : Stream.empty());
-        needed =
-                Stream.concat(
-                                lacksSome || avoided > entries.size()
-                                        ? ejected.stream()
-                                        : Stream.empty(),
-                                ofOtherSites.limit(MAX_REMOTE_CHECKS))
-                        .toList();
+        this.entries = called.stream().map(Candidate::instance).toList();
+        this.instances = entries.stream().map(CatalogEntry::instance).toList();
+        this.isFallback =
+                !called.isEmpty()
+                        && called.stream()
+                                .allMatch(
+                                        it ->
+                                                it.priority() == Priority.LAST_RESORT
+                                                        || reasons.get(it.instance())
+                                                                == Reason.EJECTED);
+        Map<CatalogEntry, Reason> here = new LinkedHashMap<>(reasons);
+        Map<CatalogEntry, Reason> elsewhere = new LinkedHashMap<>();
+        entries.forEach(here::remove);
+        for (CatalogEntry entry : remote) {
+            Optional.ofNullable(here.remove(entry)).ifPresent(it -> elsewhere.put(entry, it));
+        }
+        this.leftOut = Collections.unmodifiableMap(here);
+        this.remoteLeftOut = Collections.unmodifiableMap(elsewhere);
     }
 
-    private static Stream<CatalogEntry> ejected(Map<CatalogEntry, Reason> leftOut) {
-        return leftOut.keySet().stream().filter(it -> leftOut.get(it) == Reason.EJECTED);
+    /** Returns the route of a client that has learned nothing from its calls. */
+    static Route of(
+            List<Candidate<CatalogEntry>> candidates,
+            int needed,
+            Map<CatalogEntry, Reason> reasons,
+            List<CatalogEntry> remote) {
+        List<Candidate<CatalogEntry>> called =
+                FailOver.select(candidates, it -> it, Route::targetOf, needed);
+        return new Route(candidates, needed, reasons, remote, called, FailOver.of(called, needed));
+    }
+
+    /** Returns this route as a {@link Caller} follows it. */
+    Route asCalled(Set<Target> called, Set<Target> ejected, Optional<FailOver> failOver) {
+        Set<CatalogEntry> listed = new HashSet<>(entries);
+        Map<CatalogEntry, Reason> seen = new LinkedHashMap<>(reasons);
+        for (Candidate<CatalogEntry> it : candidates) {
+            if (ejected.contains(targetOf(it))) {
+                seen.replace(it.instance(), Reason.EJECTED);
+            } else if (listed.contains(it.instance())) {
+                seen.replace(it.instance(), Reason.FAILING);
+            }
+        }
+        List<Candidate<CatalogEntry>> chosen =
+                candidates.stream()
+                        .filter(it -> seen.containsKey(it.instance()))
+                        .filter(it -> called.contains(targetOf(it)))
+                        .toList();
+        return new Route(candidates, needed, seen, remote, chosen, failOver);
+    }
+
+    private static Target targetOf(Candidate<CatalogEntry> candidate) {
+        return Target.of(candidate.instance().instance());
     }
 
     /** Why an instance gets no calls. Later versions may add reasons. */
@@ -77,8 +114,8 @@ public final class Route {
         SUSPECT("its node does not reply"),
         /** The instance is about to stop. */
         DRAINING("it is about to stop"),
-        /** A call has just failed, and the caller does not know yet whose fault that was. */
-        CALL_FAILED("a call to it has just failed"),
+        /** Most calls to the instance and its siblings fail, and another priority does better. */
+        FAILING("most calls to it have failed"),
         /** The node of the instance is dead because it did not reply. It is only a last resort. */
         LOST("its node was declared dead"),
         /** The caller could not connect to the instance. */
@@ -114,6 +151,26 @@ public final class Route {
         return entries;
     }
 
+    /**
+     * Returns the instances of all priorities, for a {@link Caller}. That includes those which get
+     * calls only if the others fail.
+     */
+    public List<Candidate<CatalogEntry>> candidates() {
+        return candidates;
+    }
+
+    /** Returns the {@link #candidates} with another description of each instance. */
+    public <T> List<Candidate<T>> candidates(Function<Instance, T> description) {
+        return candidates.stream()
+                .map(it -> it.withInstance(description.apply(it.instance().instance())))
+                .toList();
+    }
+
+    /** Returns the number of instances below which those of other sites stand in; at least 1. */
+    public int needed() {
+        return needed;
+    }
+
     /** Returns each other live or lost instance of the service, and why it gets no calls. */
     public Map<CatalogEntry, Reason> leftOut() {
         return leftOut;
@@ -134,15 +191,10 @@ public final class Route {
 
     /**
      * Returns whether the instances are called only because there are no better ones. They are then
-     * suspect, draining, lost, in a silent site, or have failed.
+     * flapping, suspect, draining, lost, in a silent site, or ejected.
      */
     public boolean isFallback() {
         return isFallback;
-    }
-
-    /** Returns the ejected instances if the service lacks them: it has too few good ones. */
-    List<CatalogEntry> needed() {
-        return needed;
     }
 
     @Override

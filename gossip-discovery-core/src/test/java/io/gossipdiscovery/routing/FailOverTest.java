@@ -8,26 +8,23 @@ import static io.gossipdiscovery.model.SiteLink.State.SILENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.internal.catalog.Sites;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.SiteLink;
-import io.gossipdiscovery.routing.Balancer.Outcome;
-import io.gossipdiscovery.routing.CallHistory.Target;
 import io.gossipdiscovery.routing.Route.Reason;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
@@ -40,9 +37,8 @@ class FailOverTest {
     private static final int LOCAL_NODE = 3;
 
     private final Sites eu = new Sites(1);
-    private final CallHistory history = new CallHistory(Duration.ofSeconds(10));
-    private final Router router = Router.create().withCallHistory(history);
-    private final Balancer balancer = new Balancer(Duration.ZERO, new Random(1)::nextDouble);
+    private final Router router = Router.create();
+    private final Caller<Instance> caller = Caller.create(Target::of, new Random(1)::nextDouble);
     private long now;
 
     @Test
@@ -64,8 +60,8 @@ class FailOverTest {
         assertThat(route().failOver().orElseThrow().text())
                 .isEqualTo("none here, all calls go to us");
         assertThat(route().isFallback()).isFalse();
-        assertThat(router.withoutFailOver().route(eu.catalog(), "orders", now).entries()).isEmpty();
-        assertThat(router.route(eu.catalog(), "orders--eu", now).entries()).isEmpty();
+        assertThat(router.withoutFailOver().route(eu.catalog(), "orders").entries()).isEmpty();
+        assertThat(router.route(eu.catalog(), "orders--eu").entries()).isEmpty();
 
         linkBoth(SILENT, LINKED);
         assertThat(hosts()).containsExactlyInAnyOrder("ap-1", "ap-2");
@@ -81,8 +77,7 @@ class FailOverTest {
         List<Runnable> doubts =
                 List.of(
                         () -> eu.setStatus(LOCAL_NODE, MemberStatus.SUSPECT),
-                        () -> eu.run(LOCAL_NODE, local(1).withStatus(InstanceStatus.DRAINING)),
-                        () -> history.avoid(Target.of(local(1)), now));
+                        () -> eu.run(LOCAL_NODE, local(1).withStatus(InstanceStatus.DRAINING)));
         for (Runnable doubt : doubts) {
             eu.run(LOCAL_NODE, local(1));
             doubt.run();
@@ -98,100 +93,60 @@ class FailOverTest {
     void callsLeaveWhenTheLastLocalInstanceRefusesAndReturnWhenItConnects() {
         linkBoth(LINKED, LINKED);
         eu.run(LOCAL_NODE, local(1));
-        CatalogEntry last = route().entries().get(0);
 
-        history.failed(last, ConnectionFailure.REFUSED, now);
-        assertThat(hosts()).containsExactlyInAnyOrder("us-1", "us-2");
+        refuse("eu");
+        assertThat(calledHosts()).containsOnly("us-1", "us-2");
+        assertThat(explained().leftOut().values()).containsExactly(Reason.EJECTED);
 
         now += 1000 * MILLI;
-        assertThat(history.startChecks(route(), now)).containsExactly(last);
-        history.connected(Target.of(last.instance()));
-        assertThat(hosts()).containsExactly("eu-1");
+        check(host -> false);
+        now += 20_000 * MILLI;
+        assertThat(calledHosts()).containsOnly("eu-1");
     }
 
     @Test
     void aSiteThatThisCallerCannotReachIsSkipped() {
         linkBoth(LINKED, LINKED);
 
-        route().entries().forEach(it -> history.failed(it, ConnectionFailure.TIMED_OUT, now));
-        assertThat(hosts()).containsExactlyInAnyOrder("ap-1", "ap-2");
+        refuse("us");
+        assertThat(calledHosts()).containsOnly("ap-1", "ap-2");
 
-        route().entries().forEach(it -> history.failed(it, ConnectionFailure.TIMED_OUT, now));
-        assertThat(hosts()).containsExactlyInAnyOrder("us-1", "us-2");
-        assertThat(history.startChecks(route(), now + 1000 * MILLI))
-                .extracting(it -> it.instance().host())
-                .containsExactlyInAnyOrder("ap-1", "ap-2");
-    }
-
-    @Test
-    void theSecondAttemptAfterACallToAnotherSiteAvoidsThatSite() {
-        linkBoth(LINKED, LINKED);
-        history.avoid(new Target("orders", "us-1", 8080), now);
-        assertThat(hosts()).containsExactlyInAnyOrder("ap-1", "ap-2");
-
-        linkBoth(LINKED, SILENT);
-        assertThat(hosts()).containsExactly("us-2");
-
-        linkBoth(LINKED, LINKED);
-        runOfSix(2);
-        assertThat(hosts()).containsExactly("eu-1", "eu-2");
-    }
-
-    @Test
-    void aSiteIsSkippedAfterThreeFailedConnectionsUnlessItAnswers() {
-        eu.hold(LINK_NODE, imports("us", 40), link("us", LINKED));
-        runOfSix(2);
-        List<CatalogEntry> us = eu.catalog().remote("orders");
-        history.failed(us.get(0), ConnectionFailure.REFUSED, ++now);
-        history.succeeded(Target.of(us.get(9).instance()), ++now);
-        history.failed(us.get(1), ConnectionFailure.REFUSED, ++now);
-        history.failed(us.get(2), ConnectionFailure.REFUSED, ++now);
-        assertThat(hosts()).hasSize(6);
-
-        history.failed(us.get(3), ConnectionFailure.REFUSED, ++now);
-        assertThat(hosts()).containsExactly("eu-1", "eu-2");
-
-        history.connected(Target.of(us.get(0).instance()));
-        assertThat(hosts()).hasSize(6);
+        refuse("ap");
+        assertThat(explained().instances()).extracting(Instance::host).containsOnly("us-1", "us-2");
+        assertThat(explained().isFallback()).isTrue();
     }
 
     @Test
     void aRemoteInstanceReturnsAfterACheckAndNotByACallThatMayFail() {
-        eu.hold(LINK_NODE, imports("us", 9), link("us", LINKED));
+        eu.hold(LINK_NODE, imports("us", 4), link("us", LINKED));
         runOfSix(2);
-        eu.catalog()
-                .remote("orders")
-                .forEach(it -> history.failed(it, ConnectionFailure.TIMED_OUT, now));
+        refuse("us");
 
         now += 120_000 * MILLI;
-        assertThat(hosts()).containsExactly("eu-1", "eu-2");
+        assertThat(calledHosts()).containsOnly("eu-1", "eu-2");
 
-        List<CatalogEntry> checked = history.startChecks(route(), now);
-        assertThat(checked).hasSize(4);
-        checked.forEach(it -> history.connected(Target.of(it.instance())));
-        assertThat(hosts()).hasSize(6);
+        check(host -> false);
+        now += 20_000 * MILLI;
+        assertThat(explained().instances()).hasSize(6);
     }
 
     @Test
-    void anEjectedInstanceOfANamedSiteIsCheckedToo() {
+    void aCallerExplainsThatErrorsHaveMovedItsCalls() {
         linkBoth(LINKED, LINKED);
-        CatalogEntry first = eu.catalog().all("orders--us").get(0);
-        history.failed(first, ConnectionFailure.TIMED_OUT, now);
-        now += 1000 * MILLI;
+        eu.run(LOCAL_NODE, local(1));
 
-        assertThat(history.startChecks(router.route(eu.catalog(), "orders--us", now), now))
-                .containsExactly(first);
+        call(50, host -> 5, host -> host.startsWith("eu"));
+
+        assertThat(explained().leftOut().values()).containsExactly(Reason.FAILING);
+        assertThat(explained().failOver().orElseThrow().shares()).isEqualTo(Map.of("us", 1.0));
     }
 
     @Test
     void aFilterAlsoHoldsForOtherSites() {
         linkBoth(LINKED, LINKED);
         Router filtered = router.withFilter(it -> !it.host().startsWith("us"));
-        filtered.route(eu.catalog(), "orders", now);
 
-        history.avoid(Target.of(local(9)), now); // the route is made again, without the filter
-
-        assertThat(filtered.route(eu.catalog(), "orders", now).failOver().orElseThrow().shares())
+        assertThat(filtered.route(eu.catalog(), "orders").failOver().orElseThrow().shares())
                 .containsOnlyKeys("ap");
     }
 
@@ -250,7 +205,7 @@ class FailOverTest {
             Sites caller = new Sites(self);
             caller.hold(LINK_NODE, imports("us", 10), link("us", LINKED));
             caller.run(LOCAL_NODE, ofSix(4));
-            router.route(caller.catalog(), "orders", now).instances().stream()
+            router.route(caller.catalog(), "orders").instances().stream()
                     .filter(it -> it.host().startsWith("us"))
                     .forEach(it -> callers.merge(it.host(), 1, Integer::sum));
         }
@@ -281,14 +236,16 @@ class FailOverTest {
     void aSlowInstanceIsComparedWithThoseOfItsOwnSite() {
         eu.hold(LINK_NODE, imports("us", 4), link("us", LINKED));
         runOfSix(2);
-        ToIntFunction<String> millis =
-                host -> host.equals("eu-1") ? 2 : host.equals("us-1") ? 600 : 85;
-        call(500, millis, host -> false);
+        ToIntFunction<String> usual = host -> host.startsWith("us") ? 85 : 5;
+        call(2000, usual, host -> false);
 
-        List<String> called = call(1000, millis, host -> false);
+        List<String> called =
+                call(
+                        1000,
+                        host -> host.equals("us-1") ? 600 : usual.applyAsInt(host),
+                        host -> false);
 
         assertThat(share(called, "eu")).isCloseTo(1 / 3.0, within(0.01));
-        assertThat(share(called, "eu-2")).isLessThan(0.03);
         assertThat(share(called, "us-1")).isLessThan(0.05);
     }
 
@@ -300,7 +257,7 @@ class FailOverTest {
         assertThat(share(call(500, host -> 5, host -> host.startsWith("us")), "us"))
                 .isLessThan(0.03);
 
-        call(3000, host -> 5, host -> false);
+        call(5000, host -> 5, host -> false);
 
         assertThat(share(call(500, host -> 5, host -> false), "us")).isCloseTo(0.5, within(0.02));
     }
@@ -309,14 +266,47 @@ class FailOverTest {
     private List<String> call(int count, ToIntFunction<String> millis, Predicate<String> fails) {
         List<String> hosts = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            balancer.update(eu.catalog(), "orders", now);
-            Instance chosen = balancer.choose(route().instances(), Target::of, now);
-            Balancer.Call call = balancer.start(Target.of(chosen), now);
+            update();
+            Call<Instance> call = caller.pick(List.of(), now).orElseThrow();
+            Instance chosen = call.instance();
             now += millis.applyAsInt(chosen.host()) * MILLI;
             call.end(fails.test(chosen.host()) ? Outcome.ERROR : Outcome.SUCCESS, now);
             hosts.add(chosen.host());
         }
         return hosts;
+    }
+
+    private List<String> calledHosts() {
+        return call(50, host -> 5, host -> false);
+    }
+
+    /** Lets a call and its check fail for each instance of a site. */
+    private void refuse(String site) {
+        update();
+        for (Instance instance : caller.offer(Offer.ALL, now)) {
+            if (instance.host().startsWith(site)) {
+                caller.start(instance, now).end(ConnectionFailure.REFUSED, now);
+            }
+        }
+        check(host -> host.startsWith(site));
+    }
+
+    private void check(Predicate<String> refuses) {
+        for (Caller.Check check : caller.startChecks(now)) {
+            Optional<ConnectionFailure> failure =
+                    Optional.of(ConnectionFailure.REFUSED)
+                            .filter(it -> refuses.test(check.target().host()));
+            caller.checked(check, failure, now);
+        }
+    }
+
+    private void update() {
+        caller.update(route().candidates(it -> it), route().needed(), now);
+    }
+
+    private Route explained() {
+        update();
+        return caller.explain(route(), now);
     }
 
     private static double share(List<String> hosts, String prefix) {
@@ -344,7 +334,7 @@ class FailOverTest {
     }
 
     private Route route() {
-        return router.route(eu.catalog(), "orders", now);
+        return router.route(eu.catalog(), "orders");
     }
 
     private List<String> hosts() {

@@ -28,7 +28,7 @@ class OnePlaceDecidesTest {
     /** Reading one of these facts is the first step to a rule about who gets calls. */
     private static final Pattern FACTS =
             Pattern.compile(
-                    "(\\.|::)(isUp|isDraining|isFlapping|isUnresponsive|isLost|ejectedFor)\\b"
+                    "(\\.|::)(isUp|isDraining|isFlapping|isUnresponsive|isLost)\\b"
                             + "|atalog(\\(\\))?\\s*\\.(all|lost)\\(");
 
     @Test
@@ -47,8 +47,8 @@ class OnePlaceDecidesTest {
         assertThat(readers)
                 .as("If a class needs to know who gets calls, let it ask a Router")
                 .containsExactlyInAnyOrder(
-                        "AvoidedInstances", // finds the services that have figures
-                        "CallOutcomes", // finds the entry of a failed call
+                        "CallLog", // finds the entry of a failed call
+                        "ServiceCaller", // tells why a service has no instance with TLS
                         "CallStatus",
                         "ClusterRegistrations", // finds what clients have registered at other
                         // bridges

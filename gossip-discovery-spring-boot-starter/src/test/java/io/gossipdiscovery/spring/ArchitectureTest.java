@@ -41,7 +41,6 @@ class ArchitectureTest {
                     List.of("autoconfigure"),
                     List.of("actuator"),
                     List.of("loadbalancer", "monitoring", "registration"),
-                    List.of("choice"),
                     List.of("configserver"),
                     List.of("discovery", "events"),
                     List.of("node"),

@@ -50,7 +50,7 @@ final class ServicesCommand extends ClusterCommand {
         }
         String name = known.contains(service) ? known.tailSet(service).first() : service;
         Answer list = list(catalog, recentlyEnded, List.of(name), true);
-        Route local = Router.create().withoutFailOver().route(catalog, service, 0);
+        Route local = Router.create().withoutFailOver().route(catalog, service);
         boolean isCalled = !ClusterView.replying(local).isEmpty();
         return new Answer(isCalled, list.data(), list.text());
     }

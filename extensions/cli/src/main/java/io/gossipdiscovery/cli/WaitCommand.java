@@ -147,7 +147,7 @@ final class WaitCommand extends ClusterCommand {
     }
 
     private Route route(ClusterView view) {
-        return Router.create().withoutFailOver().route(view.catalog(), service, 0);
+        return Router.create().withoutFailOver().route(view.catalog(), service);
     }
 
     /** Returns how many healthy instances a node knows. A fallback does not count. */

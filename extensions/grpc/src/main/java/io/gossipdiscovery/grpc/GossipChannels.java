@@ -1,6 +1,7 @@
 package io.gossipdiscovery.grpc;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.grpc.internal.GossipPolicyProvider;
 import io.gossipdiscovery.grpc.internal.InstanceSource;
 import io.gossipdiscovery.routing.Router;
 import io.grpc.ChannelCredentials;
@@ -27,8 +28,9 @@ public final class GossipChannels {
     private GossipChannels() {}
 
     /**
-     * Returns the builder of a channel whose calls take turns among the instances of a service. To
-     * choose another policy, call {@link ManagedChannelBuilder#defaultLoadBalancingPolicy} on it.
+     * Returns the builder of a channel whose calls a {@link io.gossipdiscovery.routing.Caller}
+     * distributes among the instances of a service. To choose another policy, call {@link
+     * ManagedChannelBuilder#defaultLoadBalancingPolicy} on it.
      *
      * @param node if it is closed, the channel keeps the last known instances
      * @param target {@code gossip:///service}, or any other target of gRPC. If it is invalid,
@@ -43,14 +45,13 @@ public final class GossipChannels {
      * Does the same as {@link #newBuilder(GossipDiscovery, String, ChannelCredentials)}, with the
      * filters of a router.
      *
-     * @param router is asked after each change of the catalog, on the channel's offload executor.
-     *     Give it no call history, because the end of an ejection is no such change
+     * @param router is asked after each change of the catalog, on the channel's offload executor
      */
     public static ManagedChannelBuilder<?> newBuilder(
             GossipDiscovery node, Router router, String target, ChannelCredentials credentials) {
         Optional<GossipDiscovery> running = Optional.of(node);
         ManagedChannelBuilder<?> builder = Grpc.newChannelBuilder(target, credentials);
         new InstanceSource(node::catalog, () -> running, router).addTo(builder);
-        return builder.defaultLoadBalancingPolicy("round_robin");
+        return builder.defaultLoadBalancingPolicy(GossipPolicyProvider.policyFor(target));
     }
 }

@@ -24,8 +24,14 @@ import io.grpc.InsecureChannelCredentials;
 import io.grpc.InsecureServerCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
+import io.grpc.Metadata;
 import io.grpc.Server;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
 import io.grpc.ServerCredentials;
+import io.grpc.ServerInterceptor;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.grpc.TlsChannelCredentials;
 import io.grpc.TlsServerCredentials;
 import io.grpc.netty.NettyServerBuilder;
@@ -120,9 +126,8 @@ class GossipChannelsTest {
         awaitUnavailable(here, "has no instance to call");
 
         node.register(a.withMetadata(Map.of("scheme", "grpc", Site.MIN_INSTANCES, "3")));
-        awaitTurns(channel, "a", "x", "y");
+        awaitAnswers(channel, "a", "x", "y");
 
-        // round_robin merges equal addresses, so an ingress counts as one instance.
         Instance ingress = node.held().all().get(0);
         node.held().withdraw(node.held().all().get(1).key());
         node.held()
@@ -130,7 +135,95 @@ class GossipChannelsTest {
                         ingress.withRemote(new Instance.Remote("us", true, true, 9)),
                         Holding.ELSEWHERE);
         await().until(() -> node.route("orders").toString().contains("ingress"));
-        awaitTurns(channel, "a", "x");
+        awaitAnswers(channel, "a", "x");
+    }
+
+    @Test
+    void aServerThatAnswersUnavailableGetsFewCalls() throws IOException {
+        AtomicBoolean isUnavailable = new AtomicBoolean();
+        register("a");
+        register("b", isUnavailable);
+        ManagedChannel ours = build(orders());
+        ManagedChannel control = build(orders().defaultLoadBalancingPolicy("round_robin"));
+        awaitTurns(ours, "a", "b");
+        awaitTurns(control, "a", "b");
+
+        isUnavailable.set(true);
+
+        long failed = failedOf(ours, 2000);
+        long failedOfControl = failedOf(control, 2000);
+        System.out.printf("Failed calls: ours %d, round_robin %d%n", failed, failedOfControl);
+        assertThat(failedOfControl).isEqualTo(1000);
+        assertThat(failed).isLessThan(failedOfControl / 10);
+    }
+
+    @Test
+    void callsGoToADrainingServerIfTheOnlyOtherOneFails() throws IOException {
+        register("failing", new AtomicBoolean(true));
+        node.register(instance("draining", server("draining")).withStatus(InstanceStatus.DRAINING));
+        ManagedChannel channel = build(orders());
+
+        awaitTurns(channel, "draining");
+    }
+
+    @Test
+    void deadlinesThatPassCauseAFailover() throws IOException {
+        ServerInterceptor neverAnswers =
+                new ServerInterceptor() {
+                    @Override
+                    public <Q, A> ServerCall.Listener<Q> interceptCall(
+                            ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+                        return new ServerCall.Listener<>() {};
+                    }
+                };
+        register("hanging", neverAnswers);
+        node.register(instance("draining", server("draining")).withStatus(InstanceStatus.DRAINING));
+        ManagedChannel channel = build(orders());
+
+        await().ignoreException(StatusRuntimeException.class)
+                .until(() -> Names.call(channel, Duration.ofMillis(100)).equals("draining"));
+    }
+
+    private void register(String name, AtomicBoolean isUnavailable) throws IOException {
+        ServerInterceptor switchable =
+                new ServerInterceptor() {
+                    @Override
+                    public <Q, A> ServerCall.Listener<Q> interceptCall(
+                            ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+                        if (!isUnavailable.get()) {
+                            return next.startCall(call, headers);
+                        }
+                        call.close(Status.UNAVAILABLE, new Metadata());
+                        return new ServerCall.Listener<>() {};
+                    }
+                };
+        register(name, switchable);
+    }
+
+    private void register(String name, ServerInterceptor interceptor) throws IOException {
+        Server server =
+                NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
+                        .addService(Names.service(name))
+                        .intercept(interceptor)
+                        .build();
+        cleanUp.add(0, server::shutdownNow);
+        node.register(instance(name, server.start()));
+    }
+
+    private static long failedOf(ManagedChannel channel, int calls) {
+        long failed = 0;
+        for (int i = 0; i < calls; i++) {
+            try {
+                Names.call(channel);
+            } catch (StatusRuntimeException e) {
+                failed++;
+            }
+        }
+        return failed;
+    }
+
+    private static void awaitAnswers(ManagedChannel channel, String... names) {
+        await().untilAsserted(() -> assertThat(calls(channel, 30)).containsOnly(names));
     }
 
     @Test

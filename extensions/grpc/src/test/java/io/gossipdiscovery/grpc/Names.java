@@ -53,6 +53,14 @@ public final class Names {
         return call(channel, CallOptions.DEFAULT);
     }
 
+    static String call(Channel channel, Duration deadline) {
+        return ClientCalls.blockingUnaryCall(
+                channel,
+                GET,
+                CallOptions.DEFAULT.withDeadlineAfter(deadline.toMillis(), TimeUnit.MILLISECONDS),
+                "");
+    }
+
     public static String callWhenReady(Channel channel) {
         return call(channel, CallOptions.DEFAULT.withWaitForReady());
     }

@@ -81,7 +81,7 @@ public final class RunningNode implements GossipDiscovery {
 
     @Override
     public Route route(String service) {
-        return router.route(catalog(), service, 0);
+        return router.route(catalog(), service);
     }
 
     @Override

@@ -18,15 +18,16 @@ import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
-import io.gossipdiscovery.routing.CallHistory;
+import io.gossipdiscovery.routing.Caller;
+import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.ConnectionFailure;
 import io.gossipdiscovery.routing.Router;
+import io.gossipdiscovery.routing.Target;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -107,7 +108,7 @@ class HeldCatalogTest {
                         holder(A, new HeldInstance(DB, BESIDE, 1, false), copy(remote, 1)),
                         MemberStatus.SUSPECT));
 
-        assertThat(Router.create().route(catalog, "db", 0).instances()).containsExactly(remote);
+        assertThat(Router.create().route(catalog, "db").instances()).containsExactly(remote);
     }
 
     @ParameterizedTest
@@ -115,7 +116,7 @@ class HeldCatalogTest {
     void instancesOutliveTheirHolderUntilTheirTimeEnds(MemberStatus end) {
         MemberCatalog before = set(holder(A, copy(DB, 1)));
         set(with(holder(A, copy(DB, 1)), end));
-        assertThat(Router.create().route(catalog, "db", 0).isFallback()).isFalse();
+        assertThat(Router.create().route(catalog, "db").isFallback()).isFalse();
         assertThat(catalog.all("db")).singleElement().matches(CatalogEntry::isOrphan);
 
         MemberCatalog later = catalog.withoutOrphans(catalog.holderEndsSince(before).get(0));
@@ -182,12 +183,18 @@ class HeldCatalogTest {
 
     @Test
     void anEjectionOutlastsAChangeOfTheHolderButNotANewRegistration() {
-        CallHistory history = new CallHistory(Duration.ofSeconds(10));
-        Router router = Router.create().withCallHistory(history);
-        history.failed(set(holder(B, copy(DB, 1))).all("db").get(0), ConnectionFailure.REFUSED, 0);
+        Caller<Instance> caller = Caller.create(Target::of, () -> 0);
+        caller.update(candidates(holder(B, copy(DB, 1))), 1, 0);
+        caller.start(DB, 0).end(ConnectionFailure.REFUSED, 0);
 
-        assertThat(router.route(set(holder(A, copy(DB, 1))), "db", 1).isFallback()).isTrue();
-        assertThat(router.route(set(holder(A, copy(DB, 3))), "db", 2).isFallback()).isFalse();
+        caller.update(candidates(holder(A, copy(DB, 1))), 1, 1);
+        assertThat(caller.isEnough(List.of(DB), List.of(), 1)).isFalse();
+        caller.update(candidates(holder(A, copy(DB, 3))), 1, 2);
+        assertThat(caller.isEnough(List.of(DB), List.of(), 2)).isTrue();
+    }
+
+    private List<Candidate<Instance>> candidates(Member holder) {
+        return Router.create().route(set(holder), "db").candidates(it -> it);
     }
 
     @Test

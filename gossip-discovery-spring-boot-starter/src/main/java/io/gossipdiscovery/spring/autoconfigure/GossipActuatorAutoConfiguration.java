@@ -6,7 +6,6 @@ import io.gossipdiscovery.spring.internal.actuator.GossipInfoContributor;
 import io.gossipdiscovery.spring.internal.actuator.HealthGroupWatcher;
 import io.gossipdiscovery.spring.internal.actuator.ResumeEndpointExtension;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
-import io.gossipdiscovery.spring.internal.monitoring.AvoidedInstances;
 import io.gossipdiscovery.spring.internal.monitoring.CalledServices;
 import io.gossipdiscovery.spring.internal.registration.GossipAutoServiceRegistration;
 import io.gossipdiscovery.spring.internal.registration.GossipPauseHandler;
@@ -51,9 +50,8 @@ public final class GossipActuatorAutoConfiguration {
             GossipNode node,
             ObjectProvider<GossipServiceRegistry> registry,
             ApplicationRouting routing,
-            CalledServices called,
-            AvoidedInstances avoided) {
-        return new GossipEndpoint(node, registry.getIfAvailable(), routing, called, avoided);
+            CalledServices called) {
+        return new GossipEndpoint(node, registry.getIfAvailable(), routing, called);
     }
 
     @Bean

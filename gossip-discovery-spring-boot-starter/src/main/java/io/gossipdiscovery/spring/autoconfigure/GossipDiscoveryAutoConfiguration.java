@@ -2,8 +2,6 @@ package io.gossipdiscovery.spring.autoconfigure;
 
 import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.config.SeedSource;
-import io.gossipdiscovery.routing.Balancer;
-import io.gossipdiscovery.routing.CallHistory;
 import io.gossipdiscovery.spi.node.NodeStarter;
 import io.gossipdiscovery.spi.node.SeedLists;
 import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
@@ -11,7 +9,6 @@ import io.gossipdiscovery.spring.discovery.InstanceFilter;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.discovery.ChangePublisher;
 import io.gossipdiscovery.spring.internal.discovery.MissingModuleCheck;
-import io.gossipdiscovery.spring.internal.monitoring.AvoidedInstances;
 import io.gossipdiscovery.spring.internal.monitoring.NodeMonitoredInstances;
 import io.gossipdiscovery.spring.internal.network.LoopbackWarning;
 import io.gossipdiscovery.spring.internal.node.NodeSettings;
@@ -238,11 +235,7 @@ public final class GossipDiscoveryAutoConfiguration {
                                 new GossipDiscoveryClient(
                                         node,
                                         properties.order(),
-                                        filters.orderedStream().toList())),
-                new CallHistory(properties.loadBalancer().ejectionTime()),
-                new Balancer(
-                        properties.loadBalancer().warmUpTime(node.config().bind().isLoopback()),
-                        Math::random));
+                                        filters.orderedStream().toList())));
     }
 
     @Bean
@@ -253,15 +246,9 @@ public final class GossipDiscoveryAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
-    AvoidedInstances gossipAvoidedInstances(GossipNode node, ApplicationRouting routing) {
-        return new AvoidedInstances(node, routing);
-    }
-
-    @Bean
-    @ConditionalOnMissingBean
     ChangePublisher gossipDiscoveryEvents(
             GossipNode node, ApplicationEventPublisher publisher, ApplicationRouting routing) {
-        return new ChangePublisher(node, publisher, routing.client().router());
+        return new ChangePublisher(node, publisher, routing.router());
     }
 
     /**

@@ -2,6 +2,8 @@ package io.gossipdiscovery.spring.autoconfigure;
 
 import feign.Capability;
 
+import io.gossipdiscovery.spring.internal.loadbalancer.ConnectionCheck;
+import io.gossipdiscovery.spring.internal.loadbalancer.FeignFailoverHeader;
 import io.gossipdiscovery.spring.internal.loadbalancer.Resender;
 import io.gossipdiscovery.spring.internal.loadbalancer.ResendingFeignCapability;
 
@@ -9,14 +11,29 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.cloud.openfeign.loadbalancer.LoadBalancerFeignRequestTransformer;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 
-/** Lets Feign clients retry on another instance if they cannot connect. */
+/**
+ * Lets Feign clients retry on another instance if they cannot connect, and marks their failovers.
+ */
 @AutoConfiguration(after = GossipLoadBalancerAutoConfiguration.class)
 @ConditionalOnClass(Capability.class)
-@ConditionalOnBean(Resender.class)
+@ConditionalOnBean(ConnectionCheck.class)
 public final class GossipFeignAutoConfiguration {
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(LoadBalancerFeignRequestTransformer.class)
+    static class Header {
+        @Bean
+        @ConditionalOnMissingBean
+        FeignFailoverHeader gossipFeignFailoverHeader() {
+            return new FeignFailoverHeader();
+        }
+    }
+
     @Bean
+    @ConditionalOnBean(Resender.class)
     @ConditionalOnMissingBean
     ResendingFeignCapability resendingFeignCapability(Resender resender) {
         return new ResendingFeignCapability(resender);

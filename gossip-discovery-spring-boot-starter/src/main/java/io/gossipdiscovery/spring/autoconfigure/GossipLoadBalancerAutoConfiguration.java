@@ -1,17 +1,11 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
-import io.gossipdiscovery.spring.internal.choice.RunningCalls;
-import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
-import io.gossipdiscovery.spring.internal.discovery.CallTargets;
-import io.gossipdiscovery.spring.internal.loadbalancer.CallOutcomes;
-import io.gossipdiscovery.spring.internal.loadbalancer.CallableInstances;
 import io.gossipdiscovery.spring.internal.loadbalancer.ConnectionCheck;
-import io.gossipdiscovery.spring.internal.loadbalancer.LoadBalancerDefaults;
+import io.gossipdiscovery.spring.internal.loadbalancer.FailoverHeader;
 import io.gossipdiscovery.spring.internal.loadbalancer.Resender;
 import io.gossipdiscovery.spring.internal.loadbalancer.ResendingLoadBalancerClient;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.spring.spi.CallSecurity;
-import io.gossipdiscovery.spring.spi.RegistryMerger;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -26,11 +20,10 @@ import org.springframework.cloud.loadbalancer.config.BlockingLoadBalancerClientA
 import org.springframework.cloud.loadbalancer.config.LoadBalancerAutoConfiguration;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.annotation.Bean;
-import org.springframework.core.env.Environment;
 
 /**
- * Adds outlier ejection to Spring Cloud LoadBalancer, and sends a safe request to another instance
- * if the client cannot connect.
+ * Lets Spring Cloud LoadBalancer choose by what earlier calls have shown, and sends a safe request
+ * to another instance if the client cannot connect.
  */
 @AutoConfiguration(
         after = {GossipDiscoveryAutoConfiguration.class, LoadBalancerAutoConfiguration.class},
@@ -40,29 +33,6 @@ import org.springframework.core.env.Environment;
 @ConditionalOnGossipDiscoveryEnabled
 @LoadBalancerClients(defaultConfiguration = GossipLoadBalancerClientConfiguration.class)
 public final class GossipLoadBalancerAutoConfiguration {
-
-    @Bean
-    @ConditionalOnMissingBean
-    CallTargets gossipCallTargets(
-            ObjectProvider<CallSecurity> security, ObjectProvider<RegistryMerger> merger) {
-        return new CallTargets(security.getIfAvailable(), merger.getIfAvailable());
-    }
-
-    @Bean
-    @ConditionalOnMissingBean
-    CallableInstances callableInstances(
-            GossipNode node,
-            ApplicationRouting routing,
-            CallOutcomes outcomes,
-            Environment environment,
-            CallTargets targets) {
-        return new CallableInstances(
-                node,
-                routing,
-                outcomes,
-                LoadBalancerDefaults.replacedCacheTime(environment),
-                targets);
-    }
 
     /** Lets HTTP clients send a safe request to another instance if they cannot connect. */
     @Bean
@@ -77,26 +47,16 @@ public final class GossipLoadBalancerAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
-    RunningCalls gossipRunningCalls(GossipNode node, ApplicationRouting routing) {
-        return new RunningCalls(node, routing.balancer());
+    ConnectionCheck gossipConnectionCheck(
+            ObjectProvider<SslBundles> bundles, ObjectProvider<CallSecurity> security) {
+        return new ConnectionCheck(bundles.getIfUnique(), security.getIfAvailable());
     }
 
     @Bean
+    @ConditionalOnClass(name = "org.springframework.web.client.RestClient")
     @ConditionalOnMissingBean
-    CallOutcomes callOutcomes(
-            GossipNode node,
-            ApplicationRouting routing,
-            RunningCalls calls,
-            ObjectProvider<Resender> resender,
-            CallTargets targets,
-            ObjectProvider<SslBundles> bundles) {
-        return new CallOutcomes(
-                node,
-                routing.history(),
-                calls,
-                resender.getIfAvailable(Resender::new),
-                targets,
-                new ConnectionCheck(bundles.getIfUnique(), targets.security()));
+    FailoverHeader.ForRestClient gossipFailoverHeader() {
+        return new FailoverHeader.ForRestClient();
     }
 
     @Bean

@@ -1,17 +1,26 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
 import io.gossipdiscovery.spring.internal.actuator.GossipMeters;
-import io.gossipdiscovery.spring.internal.choice.AdaptiveChoicePostProcessor;
-import io.gossipdiscovery.spring.internal.discovery.CallTargets;
-import io.gossipdiscovery.spring.internal.loadbalancer.CallableInstances;
-import io.gossipdiscovery.spring.internal.loadbalancer.GatewayAttempts;
+import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
+import io.gossipdiscovery.spring.internal.discovery.ServiceCaller;
+import io.gossipdiscovery.spring.internal.loadbalancer.CallLog;
+import io.gossipdiscovery.spring.internal.loadbalancer.CallReporter;
+import io.gossipdiscovery.spring.internal.loadbalancer.ConnectionCheck;
+import io.gossipdiscovery.spring.internal.loadbalancer.InstanceLookup;
+import io.gossipdiscovery.spring.internal.loadbalancer.LoadBalancerDefaults;
+import io.gossipdiscovery.spring.internal.loadbalancer.LoadBalancerPostProcessor;
 import io.gossipdiscovery.spring.internal.loadbalancer.Resender;
 import io.gossipdiscovery.spring.internal.monitoring.CallRecorder;
 import io.gossipdiscovery.spring.internal.monitoring.CalledServices;
+import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.node.GossipNode;
+import io.gossipdiscovery.spring.spi.CallSecurity;
+import io.gossipdiscovery.spring.spi.RegistryMerger;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -31,51 +40,84 @@ import org.springframework.core.env.Environment;
 import java.util.Objects;
 
 /**
- * Adds discovery clients to the context that Spring Cloud LoadBalancer creates for each called
- * service. They return only the instances that the load balancer may choose.
+ * Adds a caller to the context that Spring Cloud LoadBalancer creates for each called service,
+ * together with the beans that give it the instances and tell it about the calls.
  */
 @Configuration(proxyBeanMethods = false)
 public final class GossipLoadBalancerClientConfiguration {
 
     @Bean
-    static AdaptiveChoicePostProcessor adaptiveChoice(
+    static LoadBalancerPostProcessor gossipLoadBalancerPostProcessor(
             Environment environment, ConfigurableListableBeanFactory beans) {
-        return new AdaptiveChoicePostProcessor(
-                Objects.requireNonNull(LoadBalancerClientFactory.getName(environment)), beans);
+        return new LoadBalancerPostProcessor(serviceOf(environment), beans);
+    }
+
+    @Bean
+    ServiceCaller gossipServiceCaller(
+            Environment environment,
+            ApplicationRouting routing,
+            GossipDiscoveryProperties properties,
+            ObjectProvider<CallSecurity> security) {
+        ServiceCaller caller =
+                new ServiceCaller(
+                        serviceOf(environment),
+                        routing.router(),
+                        properties.loadBalancer(),
+                        security.getIfAvailable());
+        routing.add(caller);
+        return caller;
+    }
+
+    @Bean
+    InstanceLookup gossipInstanceLookup(
+            GossipNode node,
+            ApplicationRouting routing,
+            ServiceCaller caller,
+            ObjectProvider<RegistryMerger> merger,
+            ApplicationContext context) {
+        return new InstanceLookup(
+                node,
+                routing.client(),
+                caller,
+                merger.getIfAvailable(),
+                LoadBalancerDefaults.replacedCacheTime(parentOf(context).getEnvironment()));
     }
 
     @Bean
     @Primary
     @ConditionalOnBean(ReactiveDiscoveryClient.class)
     ReactiveDiscoveryClient callableReactiveDiscoveryClient(
-            ApplicationContext context, CallableInstances callable) {
-        return callable.wrap(parentOf(context).getBean(ReactiveDiscoveryClient.class));
+            ApplicationContext context, InstanceLookup lookup) {
+        return lookup.wrap(parentOf(context).getBean(ReactiveDiscoveryClient.class));
     }
 
     @Bean
     @Primary
     @ConditionalOnBean(DiscoveryClient.class)
-    DiscoveryClient callableDiscoveryClient(
-            ApplicationContext context, CallableInstances callable) {
-        return callable.wrap(parentOf(context).getBean(DiscoveryClient.class));
+    DiscoveryClient callableDiscoveryClient(ApplicationContext context, InstanceLookup lookup) {
+        return lookup.wrap(parentOf(context).getBean(DiscoveryClient.class));
     }
 
     @Bean
-    @ConditionalOnBean(Resender.class)
-    GatewayAttempts gatewayAttempts(
-            Environment environment, LoadBalancerClientFactory loadBalancers) {
-        return new GatewayAttempts(
-                Objects.requireNonNull(LoadBalancerClientFactory.getName(environment)),
+    CallReporter gossipCallReporter(
+            GossipNode node,
+            ServiceCaller caller,
+            ConnectionCheck check,
+            ObjectProvider<Resender> resender,
+            LoadBalancerClientFactory loadBalancers) {
+        return new CallReporter(
+                caller,
+                check,
+                new CallLog(node, caller.service()),
+                resender.getIfAvailable(),
                 loadBalancers);
     }
 
     @Bean
     @ConditionalOnBean(CalledServices.class)
-    CallRecorder callRecorder(Environment environment, CalledServices called, CallTargets targets) {
-        return new CallRecorder(
-                Objects.requireNonNull(LoadBalancerClientFactory.getName(environment)),
-                called,
-                targets);
+    CallRecorder callRecorder(
+            Environment environment, CalledServices called, ObjectProvider<CallSecurity> security) {
+        return new CallRecorder(serviceOf(environment), called, security.getIfAvailable());
     }
 
     /**
@@ -98,10 +140,13 @@ public final class GossipLoadBalancerClientConfiguration {
                 GossipMeters meters,
                 MeterRegistry registry,
                 DiscoveryClient client,
-                Environment environment) {
-            String service = LoadBalancerClientFactory.getName(environment);
-            return meters.bindCalledService(registry, service, client);
+                ServiceCaller caller) {
+            return meters.bindCalledService(registry, caller, client);
         }
+    }
+
+    private static String serviceOf(Environment environment) {
+        return Objects.requireNonNull(LoadBalancerClientFactory.getName(environment));
     }
 
     private static ApplicationContext parentOf(ApplicationContext context) {

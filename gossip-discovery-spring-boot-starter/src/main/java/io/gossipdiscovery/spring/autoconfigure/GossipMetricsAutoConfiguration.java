@@ -1,7 +1,6 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
 import io.gossipdiscovery.spring.internal.actuator.GossipMeters;
-import io.gossipdiscovery.spring.internal.monitoring.AvoidedInstances;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.micrometer.core.instrument.binder.MeterBinder;
 
@@ -19,7 +18,7 @@ import org.springframework.context.annotation.Bean;
 public final class GossipMetricsAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
-    GossipMeters gossipMeters(GossipNode node, AvoidedInstances avoided) {
-        return new GossipMeters(node, avoided);
+    GossipMeters gossipMeters(GossipNode node) {
+        return new GossipMeters(node);
     }
 }

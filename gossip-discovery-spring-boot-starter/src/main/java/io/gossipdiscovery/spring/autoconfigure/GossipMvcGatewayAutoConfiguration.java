@@ -1,6 +1,7 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
-import io.gossipdiscovery.spring.internal.loadbalancer.CallOutcomes;
+import io.gossipdiscovery.spring.internal.loadbalancer.ConnectionCheck;
+import io.gossipdiscovery.spring.internal.loadbalancer.MvcGatewayFailoverHeader;
 import io.gossipdiscovery.spring.internal.loadbalancer.Resender;
 import io.gossipdiscovery.spring.internal.loadbalancer.ResendingMvcGateway;
 
@@ -15,22 +16,30 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Primary;
 
 /**
- * Lets Spring Cloud Gateway on WebMVC send a safe request to another instance if it cannot connect.
- * Does nothing if the application has its own {@link ProxyExchange}.
+ * Lets Spring Cloud Gateway on WebMVC send a safe request to another instance if it cannot connect,
+ * and marks its failovers.
  */
 @AutoConfiguration(
         after = GossipLoadBalancerAutoConfiguration.class,
         afterName =
                 "org.springframework.cloud.gateway.server.mvc.GatewayServerMvcAutoConfiguration")
-@ConditionalOnClass(ProxyExchange.class)
+@ConditionalOnClass(name = "org.springframework.cloud.gateway.server.mvc.handler.ProxyExchange")
 @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
-@ConditionalOnBean(value = Resender.class, name = "restClientProxyExchange")
+@ConditionalOnBean(ConnectionCheck.class)
 public final class GossipMvcGatewayAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
+    MvcGatewayFailoverHeader gossipMvcGatewayFailoverHeader() {
+        return new MvcGatewayFailoverHeader();
+    }
+
+    /** Does nothing if the application has its own {@link ProxyExchange}. */
+    @Bean
+    @ConditionalOnBean(value = Resender.class, name = "restClientProxyExchange")
+    @ConditionalOnMissingBean
     @Primary
     ResendingMvcGateway resendingMvcGateway(
-            @Qualifier("restClientProxyExchange") ProxyExchange sender, CallOutcomes outcomes) {
-        return new ResendingMvcGateway(sender, outcomes);
+            @Qualifier("restClientProxyExchange") ProxyExchange sender) {
+        return new ResendingMvcGateway(sender);
     }
 }

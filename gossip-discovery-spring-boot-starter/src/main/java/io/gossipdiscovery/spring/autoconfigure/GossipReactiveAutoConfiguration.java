@@ -2,9 +2,14 @@ package io.gossipdiscovery.spring.autoconfigure;
 
 import io.gossipdiscovery.spring.discovery.GossipReactiveDiscoveryClient;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
+import io.gossipdiscovery.spring.internal.loadbalancer.ConnectionCheck;
+import io.gossipdiscovery.spring.internal.loadbalancer.FailoverHeader;
+import io.gossipdiscovery.spring.internal.loadbalancer.IncomingRequest;
 import io.gossipdiscovery.spring.internal.loadbalancer.Resender;
 import io.gossipdiscovery.spring.internal.loadbalancer.ResendingWebClientFilter;
 import io.gossipdiscovery.spring.internal.loadbalancer.ResendingWebFluxGateway;
+import io.gossipdiscovery.spring.internal.loadbalancer.RetryingWebClientFilter;
+import io.gossipdiscovery.spring.internal.loadbalancer.WebFluxGatewayFilter;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -13,10 +18,12 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.cloud.client.ReactiveCommonsClientAutoConfiguration;
 import org.springframework.cloud.client.discovery.composite.reactive.ReactiveCompositeDiscoveryClientAutoConfiguration;
 import org.springframework.cloud.client.loadbalancer.reactive.LoadBalancedExchangeFilterFunction;
 import org.springframework.cloud.client.loadbalancer.reactive.LoadBalancerClientRequestTransformer;
+import org.springframework.cloud.client.loadbalancer.reactive.LoadBalancerRetryPolicy;
 import org.springframework.cloud.client.loadbalancer.reactive.ReactorLoadBalancerClientAutoConfiguration;
 import org.springframework.cloud.gateway.filter.GlobalFilter;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
@@ -26,7 +33,7 @@ import org.springframework.web.reactive.function.client.WebClient;
 
 import reactor.core.publisher.Flux;
 
-/** Configures the reactive discovery client, and retries for WebClient and the WebFlux gateway. */
+/** Configures the reactive discovery client, and the calls of WebClient and the WebFlux gateway. */
 @AutoConfiguration(
         after = {
             GossipLoadBalancerAutoConfiguration.class,
@@ -51,31 +58,65 @@ public final class GossipReactiveAutoConfiguration {
         return new GossipReactiveDiscoveryClient(routing.client());
     }
 
-    /** Configures WebClient retries, unless Spring Cloud LoadBalancer's own retry is enabled. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(LoadBalancerClientFactory.class)
-    @ConditionalOnBean(Resender.class)
-    @ConditionalOnProperty(
-            name = "spring.cloud.loadbalancer.retry.enabled",
-            havingValue = "false",
-            matchIfMissing = true)
+    @ConditionalOnBean(ConnectionCheck.class)
     static class Client {
         @Bean
+        @ConditionalOnProperty(
+                name = "spring.cloud.loadbalancer.retry.enabled",
+                havingValue = "false",
+                matchIfMissing = true)
         @ConditionalOnMissingBean(LoadBalancedExchangeFilterFunction.class)
         ResendingWebClientFilter resendingWebClientFilter(
                 LoadBalancerClientFactory loadBalancers,
                 ObjectProvider<LoadBalancerClientRequestTransformer> transformers,
-                Resender resender) {
+                ObjectProvider<Resender> resender) {
             return new ResendingWebClientFilter(
-                    loadBalancers, transformers.orderedStream().toList(), resender);
+                    loadBalancers,
+                    transformers.orderedStream().toList(),
+                    resender.getIfAvailable());
+        }
+
+        @Bean
+        @ConditionalOnProperty(
+                name = "spring.cloud.loadbalancer.retry.enabled",
+                havingValue = "true")
+        @ConditionalOnMissingBean(LoadBalancedExchangeFilterFunction.class)
+        RetryingWebClientFilter retryingWebClientFilter(
+                LoadBalancerRetryPolicy.Factory policies,
+                LoadBalancerClientFactory loadBalancers,
+                ObjectProvider<LoadBalancerClientRequestTransformer> transformers) {
+            return new RetryingWebClientFilter(
+                    policies, loadBalancers, transformers.orderedStream().toList());
+        }
+
+        @Bean
+        @ConditionalOnMissingBean
+        FailoverHeader.ForWebClient gossipWebClientFailoverHeader() {
+            return new FailoverHeader.ForWebClient();
+        }
+
+        @Bean
+        @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.REACTIVE)
+        @ConditionalOnMissingBean
+        IncomingRequest.Filter gossipIncomingRequestFilter() {
+            return new IncomingRequest.Filter();
         }
     }
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(value = GlobalFilter.class, name = "reactor.netty.http.client.HttpClient")
-    @ConditionalOnBean(Resender.class)
+    @ConditionalOnBean(ConnectionCheck.class)
     static class Gateway {
         @Bean
+        @ConditionalOnMissingBean
+        WebFluxGatewayFilter gossipWebFluxGatewayFilter() {
+            return new WebFluxGatewayFilter();
+        }
+
+        @Bean
+        @ConditionalOnBean(Resender.class)
         static ResendingWebFluxGateway resendingWebFluxGateway() {
             return new ResendingWebFluxGateway();
         }

@@ -70,7 +70,7 @@ public class GossipDiscoveryClient implements DiscoveryClient {
     /** Returns the service's instances. The list is cached until one of them changes. */
     @Override
     public List<ServiceInstance> getInstances(String serviceId) {
-        return instances.of(serviceId, listing.route(node.awaitCatalog(), serviceId, 0));
+        return instances.of(serviceId, listing.route(node.awaitCatalog(), serviceId));
     }
 
     /** Returns the sorted names of the services that have live, lost or remote instances. */

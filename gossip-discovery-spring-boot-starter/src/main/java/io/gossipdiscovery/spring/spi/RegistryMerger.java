@@ -1,13 +1,13 @@
 package io.gossipdiscovery.spring.spi;
 
-import io.gossipdiscovery.model.Instance;
-
-import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 
+import reactor.core.publisher.Mono;
+
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Merges the instances of another registry with those of gossip. An application that has another
@@ -15,7 +15,6 @@ import java.util.Optional;
  * Only this library implements this interface.
  */
 public interface RegistryMerger {
-
     /**
      * The metadata key of the id that an instance has in both registries. Consul allows no dot in
      * it.
@@ -23,19 +22,20 @@ public interface RegistryMerger {
     String ID_KEY = "gossip-id";
 
     /**
-     * Returns the client from which the load balancer of one service gets its instances.
+     * Returns the source from which the load balancer of one service gets its instances. The source
+     * is asked for each call, and may block.
      *
-     * @param primary the application's discovery client, which is returned if it merges nothing
-     * @param cacheTime how long the result may keep an answer of the other registry
+     * @param primary the application's discovery client
+     * @param cacheTime how long the source may keep an answer of the other registry
+     * @return empty if that client merges nothing
      */
-    DiscoveryClient forLoadBalancer(DiscoveryClient primary, Duration cacheTime);
-
-    /** Does the same as {@link #forLoadBalancer(DiscoveryClient, Duration)} for reactive calls. */
-    ReactiveDiscoveryClient forLoadBalancer(ReactiveDiscoveryClient primary, Duration cacheTime);
+    Optional<Supplier<Candidates>> source(
+            DiscoveryClient primary, String service, Duration cacheTime);
 
     /**
-     * Returns how gossip describes an instance from the other registry's list, or empty if gossip
-     * does not know it. This runs for each call and must not block.
+     * Does the same as {@link #source} for reactive calls. Each subscription to the result looks
+     * the instances up.
      */
-    Optional<Instance> findInGossip(ServiceInstance instance);
+    Optional<Mono<Candidates>> reactiveSource(
+            ReactiveDiscoveryClient primary, String service, Duration cacheTime);
 }

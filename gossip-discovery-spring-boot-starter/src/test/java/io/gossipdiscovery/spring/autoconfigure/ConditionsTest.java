@@ -12,8 +12,7 @@ import io.gossipdiscovery.spring.internal.actuator.GossipInfoContributor;
 import io.gossipdiscovery.spring.internal.actuator.GossipMeters;
 import io.gossipdiscovery.spring.internal.actuator.KeySanitizer;
 import io.gossipdiscovery.spring.internal.discovery.ChangePublisher;
-import io.gossipdiscovery.spring.internal.loadbalancer.CallOutcomes;
-import io.gossipdiscovery.spring.internal.loadbalancer.CallableInstances;
+import io.gossipdiscovery.spring.internal.loadbalancer.ConnectionCheck;
 import io.gossipdiscovery.spring.internal.registration.GossipAutoServiceRegistration;
 import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
@@ -104,8 +103,7 @@ class ConditionsTest {
                                 .hasSingleBean(GossipServiceRegistry.class)
                                 .hasSingleBean(GossipRegistration.class)
                                 .hasSingleBean(GossipAutoServiceRegistration.class)
-                                .hasSingleBean(CallableInstances.class)
-                                .hasSingleBean(CallOutcomes.class)
+                                .hasSingleBean(ConnectionCheck.class)
                                 .hasSingleBean(GossipHealthIndicator.class)
                                 .hasSingleBean(GossipEndpoint.class)
                                 .hasSingleBean(GossipInfoContributor.class)
@@ -165,7 +163,7 @@ class ConditionsTest {
         "spring.cloud.service-registry.enabled=false, GossipRegistration",
         "spring.cloud.service-registry.auto-registration.enabled=false, GossipRegistration",
         "gossip.discovery.registration.enabled=false, GossipAutoServiceRegistration",
-        "spring.cloud.loadbalancer.enabled=false, CallOutcomes",
+        "spring.cloud.loadbalancer.enabled=false, ConnectionCheck",
         "management.health.gossip.enabled=false, GossipHealthIndicator",
         "management.info.gossip.enabled=false, GossipInfoContributor",
         "management.info.defaults.enabled=false, GossipInfoContributor",
@@ -199,7 +197,7 @@ class ConditionsTest {
         return Stream.of(
                 arguments(Flux.class, GossipReactiveDiscoveryClient.class),
                 arguments(WebClient.class, GossipReactiveDiscoveryClient.class),
-                arguments(LoadBalancerClientFactory.class, CallOutcomes.class),
+                arguments(LoadBalancerClientFactory.class, ConnectionCheck.class),
                 arguments(HealthIndicator.class, GossipHealthIndicator.class),
                 arguments(Endpoint.class, GossipEndpoint.class),
                 arguments(InfoContributor.class, GossipInfoContributor.class),

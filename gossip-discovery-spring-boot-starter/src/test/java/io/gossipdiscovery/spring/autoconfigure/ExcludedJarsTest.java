@@ -37,7 +37,7 @@ class ExcludedJarsTest {
         "spring-boot-health, gossipEndpoint, gossipHealthIndicator",
         "spring-boot-.*actuator|spring-boot-.*metrics, gossipNode, gossipEndpoint",
         "micrometer-(core|jakarta9|registry-prometheus), gossipEndpoint, gossipMeters",
-        "spring-cloud-(starter-)?loadbalancer, gossipNode, callOutcomes",
+        "spring-cloud-(starter-)?loadbalancer, gossipNode, gossipConnectionCheck",
         "spring-webflux|spring-boot-.*(flux|webclient), gossipNode,gossipReactiveDiscoveryClient",
         "spring-boot-(web-server|tomcat|web|.*webmvc)|tomcat-embed|jakarta.servlet"
                 + "|spring-web(mvc|flux),"
@@ -45,7 +45,7 @@ class ExcludedJarsTest {
         // No HTTP at all, as in an application with only gRPC.
         "spring-boot-(web-server|tomcat|.*(web|http|rest|servlet|reactor).*)|tomcat-embed|jakarta.servlet"
                 + "|spring-web(mvc|flux)?|spring-cloud-(.*feign|gateway|config)|feign|reactor-netty,"
-                + " callOutcomes, gossipAutoServiceRegistration"
+                + " gossipConnectionCheck, gossipAutoServiceRegistration"
     })
     void anApplicationStartsWithoutOptionalLibraries(String jars, String there, String missing)
             throws Exception {
@@ -64,7 +64,7 @@ class ExcludedJarsTest {
                         "gossipHealthIndicator",
                         "gossipEndpoint",
                         "gossipMeters",
-                        "callOutcomes",
+                        "gossipConnectionCheck",
                         "gossipReactiveDiscoveryClient",
                         "gossipAutoServiceRegistration");
     }

@@ -22,19 +22,18 @@ class LazyInitializationTest {
     /** Beans that only work when another bean calls them. */
     private static final Set<String> ASKED =
             Set.of(
-                    "callableInstances", // by the load balancer
-                    "gossipCallTargets", // by the load balancer
+                    "gossipConnectionCheck", // by the load balancer
                     "gossipPauseHandler", // by the pause endpoint
                     "gossipMonitoredInstances", // by Spring Boot Admin
-                    "callOutcomes", // by each load-balanced call
-                    "gossipRunningCalls", // by each load-balanced call
                     "gossipDiscoveryClient",
                     "gossipHealthIndicator",
                     "gossipEndpoint",
                     "gossipSettingsRefresh",
                     "gossipReactiveDiscoveryClient",
                     "resendingFeignCapability",
-                    "resendingGatewayFilter",
+                    "gossipWebFluxGatewayFilter",
+                    "gossipFeignFailoverHeader",
+                    "gossipWebClientFailoverHeader",
                     "resendingWebClientFilter");
 
     private final Applications applications = new Applications();

@@ -20,6 +20,8 @@ import io.gossipdiscovery.spring.node.GossipNode;
 import org.awaitility.Awaitility;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.cloud.client.loadbalancer.ResponseData;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -142,28 +144,38 @@ final class Cluster implements AutoCloseable {
     }
 
     /** The instances with these ids answer with an error. */
-    private void call(String service, String... failing) {
+    private void call(String service, ServiceInstance chosen, String failing) {
+        Object answer =
+                chosen.getInstanceId().equals(failing)
+                        ? new ResponseData(HttpStatus.BAD_GATEWAY, null, null, null)
+                        : "answer";
         try {
             application
                     .getBean(LoadBalancerClient.class)
-                    .execute(
-                            service,
-                            instance -> {
-                                if (List.of(failing).contains(instance.getInstanceId())) {
-                                    return new ResponseData(
-                                            HttpStatus.BAD_GATEWAY, null, null, null);
-                                }
-                                return "answer";
-                            });
+                    .execute(service, chosen, instance -> answer);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /** Lets the application call a service 50 times a second, until the cluster is closed. */
-    void keepCalling(String service, String... failing) {
-        call(service, failing);
-        calls.scheduleWithFixedDelay(() -> call(service, failing), 0, 20, TimeUnit.MILLISECONDS);
+    /**
+     * Lets the application call a service 50 times a second, until the cluster is closed. The load
+     * balancer would try the failing instance so rarely that naming it takes a minute, so that
+     * instance gets one more call each second.
+     */
+    void keepCalling(String service, String failing) {
+        LoadBalancerClient balancer = application.getBean(LoadBalancerClient.class);
+        ServiceInstance bad =
+                application.getBean(DiscoveryClient.class).getInstances(service).stream()
+                        .filter(it -> it.getInstanceId().equals(failing))
+                        .findFirst()
+                        .orElseThrow();
+        calls.scheduleWithFixedDelay(
+                () -> call(service, balancer.choose(service), failing),
+                0,
+                20,
+                TimeUnit.MILLISECONDS);
+        calls.scheduleWithFixedDelay(() -> call(service, bad, failing), 1, 1, TimeUnit.SECONDS);
     }
 
     /** Changes the status of an instance. */

@@ -58,15 +58,15 @@ class ClusterPageTest {
 
     @Test
     void showsWhyInstancesGetFewerCalls() {
-        cluster.start("stock", "5.0.3", 1, 3);
-        cluster.awaitCallable(4);
+        cluster.start("stock", "5.0.3", 1, 4);
+        cluster.awaitCallable(5);
         cluster.keepCalling("stock", "stock-3");
-        cluster.start("stock", "5.0.3", 4, 4);
         browser.open(cluster.url("/actuator/gossip"));
 
         String list = "#called-less + ul ";
-        browser.await(list + "[data-show='stock-3']", "calls failed; the others 0.");
-        browser.await(list + "[data-show='stock-4']", "New, so it gets a growing share.");
+        browser.await(
+                list + "[data-show='stock-3']",
+                "calls failed or were declined; on the others, 0 of");
         browser.await(".large-tiles [data-show='stock-1']", "0 failed");
         browser.await("h1", "stock-3 has been failing calls since");
         browser.await("h1", "This application prefers the other 3 instances of stock.");

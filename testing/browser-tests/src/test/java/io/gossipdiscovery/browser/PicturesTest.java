@@ -82,11 +82,10 @@ class PicturesTest {
     }
 
     @Test
-    void aFailingInstanceAndANewOne() throws IOException {
-        cluster.start("stock", "5.0.3", 1, 3);
-        cluster.awaitCallable(4);
+    void aFailingInstance() throws IOException {
+        cluster.start("stock", "5.0.3", 1, 4);
+        cluster.awaitCallable(5);
         cluster.keepCalling("stock", "stock-3");
-        cluster.start("stock", "5.0.3", 4, 4);
         browser.open(cluster.url("/actuator/gossip"));
 
         browser.await("h1", "stock-3 has been failing calls");

@@ -10,6 +10,8 @@ import feign.hc5.ApacheHttp5Client;
 
 import io.gossipdiscovery.integration.CallerApplications.Reactive;
 import io.gossipdiscovery.integration.CallerApplications.Servlet;
+import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
+import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.http.client.ClientHttpRequestFactoryBuilder;
@@ -19,6 +21,7 @@ import org.springframework.cloud.client.loadbalancer.LoadBalancedRetryFactory;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.cloud.openfeign.loadbalancer.FeignBlockingLoadBalancerClient;
+import org.springframework.cloud.openfeign.loadbalancer.LoadBalancerFeignRequestTransformer;
 import org.springframework.cloud.openfeign.loadbalancer.RetryableFeignBlockingLoadBalancerClient;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.http.HttpMethod;
@@ -78,6 +81,20 @@ final class Callers implements AutoCloseable {
             } catch (Exception e) {
                 return false;
             }
+        }
+
+        /**
+         * Makes the load balancer forget what an earlier case has taught it, by emptying its list.
+         */
+        void forgetEarlierCalls() {
+            application
+                    .getBean(ApplicationRouting.class)
+                    .caller(SERVICE)
+                    .ifPresent(
+                            it ->
+                                    it.useOther(
+                                            List.of(),
+                                            application.getBean(GossipNode.class).catalog()));
         }
 
         /** Returns how often the two filters of a gateway have run since the last time. */
@@ -198,11 +215,16 @@ final class Callers implements AutoCloseable {
                                 "spring.cloud.loadbalancer.retry.enabled", Boolean.class);
         LoadBalancedRetryFactory retry =
                 hasRetry ? servlet.getBean(LoadBalancedRetryFactory.class) : null;
+        List<LoadBalancerFeignRequestTransformer> transformers =
+                servlet.getBeanProvider(LoadBalancerFeignRequestTransformer.class)
+                        .orderedStream()
+                        .toList();
         Client balanced =
                 retry == null
-                        ? new FeignBlockingLoadBalancerClient(library, balancer, factory, List.of())
+                        ? new FeignBlockingLoadBalancerClient(
+                                library, balancer, factory, transformers)
                         : new RetryableFeignBlockingLoadBalancerClient(
-                                library, balancer, retry, factory, List.of());
+                                library, balancer, retry, factory, transformers);
         for (Capability capability : servlet.getBeansOfType(Capability.class).values()) {
             balanced = capability.enrich(balanced);
         }

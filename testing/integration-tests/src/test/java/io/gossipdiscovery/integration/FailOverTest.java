@@ -7,6 +7,8 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
+import io.gossipdiscovery.routing.Target;
+import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.AfterAll;
@@ -17,7 +19,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
 /** Each client and both gateways reach another site before the catalog knows of a failure. */
@@ -61,19 +65,46 @@ class FailOverTest {
 
             use(node, near.refusingPort());
             boolean knowsItIsUnsent = client.startsWith("WebFlux gateway");
-            assertThat(caller.succeeds("http", "POST", "pay")).isEqualTo(knowsItIsUnsent);
-            assertThat(far.arrivals).hasSize(knowsItIsUnsent ? 1 : 0);
+            List<Boolean> posts = callUntilEjected(caller, "POST", near.refusingPort());
+            assertThat(posts).filteredOn(succeeded -> !succeeded).hasSize(knowsItIsUnsent ? 0 : 1);
+            assertThat(far.arrivals).hasSize(posts.size() - (knowsItIsUnsent ? 0 : 1));
             far.arrivals.clear();
 
             use(node, near.refusingPort());
-            assertThat(caller.succeeds("http", "GET", "")).isTrue();
+            List<Boolean> gets = callUntilEjected(caller, "GET", near.refusingPort());
+            assertThat(gets).containsOnly(true);
             assertThat(caller.succeeds("http", "POST", "pay")).isTrue();
-            assertThat(far.arrivals).hasSize(2);
+            assertThat(far.arrivals).hasSize(gets.size() + 1);
 
             use(node, near.port());
-            assertThat(caller.succeeds("http", "GET", "")).isTrue();
-            assertThat(near.arrivals).hasSize(1);
+            until(() -> caller.succeeds("http", "GET", "") && !near.arrivals.isEmpty());
         }
+    }
+
+    /**
+     * After a failover, calls return gradually, so it takes several to reach the local instance.
+     */
+    private static List<Boolean> callUntilEjected(Callers.Caller caller, String method, int port) {
+        ApplicationRouting routing = caller.application().getBean(ApplicationRouting.class);
+        List<Boolean> results = new ArrayList<>();
+        until(
+                () -> {
+                    results.add(caller.succeeds("http", method, method.equals("GET") ? "" : "pay"));
+                    return routing.caller(Callers.SERVICE)
+                            .orElseThrow()
+                            .caller()
+                            .ejection(new Target("127.0.0.1", port), System.nanoTime())
+                            .isPresent();
+                });
+        return results;
+    }
+
+    private static void until(Callable<Boolean> condition) {
+        await().atMost(Http.LIMIT)
+                .pollInSameThread()
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(1))
+                .until(condition);
     }
 
     /** Holds the local instance. Each is a new process, so an earlier ejection does not count. */

@@ -3,11 +3,10 @@ package io.gossipdiscovery.integration;
 import static io.gossipdiscovery.integration.Http.LIMIT;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.routing.CallHistory.Target;
-import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.AfterAll;
@@ -61,7 +60,7 @@ class OwnRulesTest {
                     "zoned-and-healthy",
                     "zoned-and-failing",
                     "rolled-out",
-                    "searched");
+                    "pinned");
     private static final List<Map<String, String>> METADATA =
             List.of(
                     Map.of("weight", "3", "hint", "red", "zone", "a"),
@@ -105,7 +104,6 @@ class OwnRulesTest {
     @ParameterizedTest
     @CsvSource({
         "own,      X-None,        none,                      20",
-        "weighted, X-None,        none,                      30",
         "hinted,   X-SC-LB-Hint,  red,                       60",
         "hinted,   X-SC-LB-Hint,  blue,                      0",
         "sticky,   Cookie,        sc-lb-instance-id=sticky0, 60",
@@ -117,6 +115,21 @@ class OwnRulesTest {
 
         assertThat(expected.get(0)).isEqualTo(ofTheFirst);
         assertThat(call(ours, service, header, value)).isEqualTo(expected);
+    }
+
+    @Test
+    void weightsApplyUntilAnInstanceFails() {
+        Backend heaviest = backends.get("weighted").get(0);
+        heaviest.answerWith("200 OK");
+        assertThat(call(plain, "weighted")).containsExactly(30, 20, 10);
+        // A pause of this JVM looks like a slow answer, after which an instance loses some turns.
+        await().atMost(LIMIT)
+                .untilAsserted(
+                        () -> assertThat(call(ours, "weighted")).containsExactly(30, 20, 10));
+
+        heaviest.answerWith("500 Internal Server Error");
+
+        assertThat(call(ours, "weighted").get(0)).isLessThan(CALLS / 4);
     }
 
     @Test
@@ -155,29 +168,31 @@ class OwnRulesTest {
     }
 
     @Test
-    void otherRequestsToThePathDoNotTakeThePlaceOfARetry() {
-        beginRollout("searched");
-        List<Integer> statuses = new ArrayList<>();
+    void aPreferenceDoesNotPinCallsToAnInstanceThatRefuses() throws IOException {
+        backends.get("pinned").get(0).close();
 
-        for (int attempt = 0; attempt < 3; attempt++) {
-            statuses.add(status(ours, "http://searched/search?q=retried"));
-            // Other requests, until one succeeds. Nothing is then remembered for the path.
-            String others = "http://searched/search?q=" + attempt + "-";
-            assertThat(IntStream.range(0, 3).anyMatch(i -> status(ours, others + i) == 200))
-                    .isTrue();
-        }
-
-        assertThat(statuses).contains(200);
+        assertThatException().isThrownBy(() -> call(plain, "pinned", "X-SC-LB-Hint", "red"));
+        List<Integer> calls = call(ours, "pinned", "X-SC-LB-Hint", "red");
+        assertThat(calls.get(1) + calls.get(2)).isEqualTo(CALLS);
     }
 
-    /** Only the third instance has the new path, and its running calls make it look worst. */
-    private void beginRollout(String service) {
-        List<Backend> three = backends.get(service);
-        three.subList(0, 2).forEach(it -> it.answerWith("404 Not Found"));
-        Target busy = new Target(service, "127.0.0.1", three.get(2).port());
-        for (int i = 0; i < CALLS; i++) {
-            ours.getBean(ApplicationRouting.class).balancer().start(busy, System.nanoTime());
+    @Test
+    void anOwnBalancerGetsNoStandbyInstanceWhileThereIsAHealthyOne() throws IOException {
+        try (Backend far = Backend.plain()) {
+            Sites.importIngress(
+                    ours.getBean(GossipNode.class).discovery(),
+                    "us",
+                    0,
+                    Instance.of("own", "ingress", "127.0.0.1", far.port()));
+
+            assertThat(call(ours, "own")).containsOnly(CALLS / 3);
+            assertThat(far.arrivals).isEmpty();
         }
+    }
+
+    /** Only the third instance has the new path. */
+    private void beginRollout(String service) {
+        backends.get(service).subList(0, 2).forEach(it -> it.answerWith("404 Not Found"));
     }
 
     private static int status(ConfigurableApplicationContext caller, String url) {
@@ -205,7 +220,7 @@ class OwnRulesTest {
     void callsReturnToTheirZoneIfTheOthersAreSickToo() {
         backends.get("zoned-and-failing").forEach(it -> it.answerWith("500 Internal Server Error"));
 
-        assertThat(call(ours, "zoned-and-failing")).containsExactly(CALLS - 10, 5, 5);
+        assertThat(call(ours, "zoned-and-failing").get(0)).isBetween(CALLS - 10, CALLS - 2);
     }
 
     private List<Integer> call(ConfigurableApplicationContext caller, String service) {
@@ -261,7 +276,8 @@ class OwnRulesTest {
     @EnableAutoConfiguration
     @LoadBalancerClients({
         @LoadBalancerClient(name = "own", configuration = OwnBalancer.class),
-        @LoadBalancerClient(name = "hinted", configuration = Hints.class)
+        @LoadBalancerClient(name = "hinted", configuration = Hints.class),
+        @LoadBalancerClient(name = "pinned", configuration = Hints.class)
     })
     static class Team {
         @Bean

@@ -12,7 +12,7 @@ import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.integration.Backend.Arrival;
 import io.gossipdiscovery.integration.Callers.Caller;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.routing.CallHistory;
+import io.gossipdiscovery.routing.Target;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.node.GossipNode;
 
@@ -339,19 +339,15 @@ class SecondAttemptTest {
     /** Replaces the two instances of the service, and waits until the caller may choose both. */
     private static void register(Caller caller, Instance... instances) {
         GossipDiscovery node = caller.application().getBean(GossipNode.class).discovery();
+        caller.forgetEarlierCalls();
         Stream.of(instances).forEach(node::register);
         until(
-                () -> {
-                    // An earlier case may have ejected them.
-                    Stream.of(instances)
-                            .map(CallHistory.Target::of)
-                            .forEach(it -> history(caller).succeeded(it, System.nanoTime()));
-                    return node.catalog().all(SERVICE).stream()
-                                    .map(CatalogEntry::instance)
-                                    .toList()
-                                    .containsAll(List.of(instances))
-                            && callable(caller) == 2;
-                });
+                () ->
+                        node.catalog().all(SERVICE).stream()
+                                        .map(CatalogEntry::instance)
+                                        .toList()
+                                        .containsAll(List.of(instances))
+                                && callable(caller) == 2);
     }
 
     /** Returns how many instances the load balancer may choose. */
@@ -364,14 +360,11 @@ class SecondAttemptTest {
     }
 
     private static boolean isEjected(Caller caller, Instance instance) {
-        return caller.application().getBean(GossipNode.class).catalog().all(SERVICE).stream()
-                .filter(entry -> entry.instance().equals(instance))
-                .flatMap(entry -> history(caller).failures(entry, System.nanoTime()).stream())
-                .anyMatch(failures -> !failures.ejectedFor().isZero());
-    }
-
-    private static CallHistory history(Caller caller) {
-        return caller.application().getBean(ApplicationRouting.class).history();
+        return caller.application()
+                .getBean(ApplicationRouting.class)
+                .caller(SERVICE)
+                .flatMap(it -> it.caller().ejection(Target.of(instance), System.nanoTime()))
+                .isPresent();
     }
 
     private static Instance instance(int id, Backend backend) {

@@ -9,7 +9,7 @@ import static org.awaitility.Awaitility.await;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.integration.Callers.Caller;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.routing.CallHistory.Target;
+import io.gossipdiscovery.routing.Offer;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.node.GossipNode;
 
@@ -99,26 +99,21 @@ class SickInstanceTest {
             Future<Boolean> call = threads.submit(() -> caller.succeeds("http", "GET", ""));
             calls.add(call);
             until(() -> call.isDone() || sick.arrivals.size() > hanging);
+            if (!call.isDone()) {
+                // The call has not timed out, but becomes a backlog after twice the usual duration.
+                until(() -> isAvoided(caller, sick));
+            }
         }
 
         assertThat(sick.arrivals).hasSizeBetween(1, FEW);
         assertThat(healthy.arrivals).hasSize(CALLS - sick.arrivals.size());
     }
 
-    /** Running calls make the other instance look worse, as a warm-up or slow answers do. */
     @ParameterizedTest
     @MethodSource("clients")
     void aRetryOfTheApplicationGoesToAnotherInstance(String client) {
         Caller caller = register(client, sick.port());
         sick.answerWith("404 Not Found");
-        Target busy = new Target(SERVICE, "127.0.0.1", healthy.port());
-        for (int i = 0; i < CALLS; i++) {
-            caller.application()
-                    .getBean(ApplicationRouting.class)
-                    .balancer()
-                    .start(busy, System.nanoTime());
-        }
-
         for (int i = 0; i < 3; i++) {
             assertThat(caller.succeeds("http", "GET", "") || caller.succeeds("http", "GET", ""))
                     .isTrue();
@@ -135,6 +130,22 @@ class SickInstanceTest {
         for (int i = 0; i < 4; i++) {
             assertThat(caller.succeeds("http", "GET", "")).isTrue();
         }
+    }
+
+    private static boolean isAvoided(Caller caller, Backend backend) {
+        var balancer =
+                caller.application()
+                        .getBean(ApplicationRouting.class)
+                        .caller(SERVICE)
+                        .orElseThrow()
+                        .caller();
+        long now = System.nanoTime();
+        return Stream.generate(
+                        () ->
+                                balancer.choose(balancer.offer(Offer.ALL, now), List.of(), now)
+                                        .orElseThrow())
+                .limit(2)
+                .noneMatch(it -> it.getPort() == backend.port());
     }
 
     Stream<String> clients() {
@@ -155,6 +166,7 @@ class SickInstanceTest {
                                 .map(CatalogEntry::instance)
                                 .toList()
                                 .containsAll(both));
+        caller.forgetEarlierCalls();
         return caller;
     }
 

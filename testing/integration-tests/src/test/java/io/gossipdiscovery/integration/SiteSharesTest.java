@@ -10,9 +10,7 @@ import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
-import io.gossipdiscovery.routing.Balancer;
-import io.gossipdiscovery.routing.Balancer.Outcome;
-import io.gossipdiscovery.routing.CallHistory.Target;
+import io.gossipdiscovery.routing.Outcome;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
 import io.gossipdiscovery.spring.node.GossipNode;
@@ -95,11 +93,14 @@ class SiteSharesTest {
         start();
         announce("orders", 2, true);
         choose("orders", "");
-        Balancer balancer = context.getBean(ApplicationRouting.class).balancer();
+        var caller =
+                context.getBean(ApplicationRouting.class).caller("orders").orElseThrow().caller();
+        List<ServiceInstance> listed =
+                context.getBean(DiscoveryClient.class).getInstances("orders");
         for (int i = 0; i < 20; i++) {
             long now = System.nanoTime();
-            balancer.start(new Target("orders", "127.0.0.1", 1), now).end(Outcome.ERROR, now);
-            balancer.start(new Target("orders", "127.0.0.1", 2), now).end(Outcome.SUCCESS, now);
+            caller.start(listed.get(1), now).end(Outcome.SUCCESS, now);
+            caller.start(listed.get(0), now).end(Outcome.DECLINED, now);
         }
 
         assertThat(choose("orders", ""))

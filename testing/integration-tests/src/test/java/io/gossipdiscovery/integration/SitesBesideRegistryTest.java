@@ -1,15 +1,15 @@
 package io.gossipdiscovery.integration;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.SiteLink;
-import io.gossipdiscovery.routing.CallHistory.Target;
-import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.AfterEach;
@@ -24,6 +24,8 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
+import java.io.IOException;
+import java.net.Socket;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -81,9 +83,7 @@ class SitesBesideRegistryTest {
         old.instances = List.of(their("twin", 2));
         LoadBalancerClient balancer = context.getBean(LoadBalancerClient.class);
         assertThat(balancer.choose("orders").getInstanceId()).isEqualTo("twin");
-        context.getBean(ApplicationRouting.class)
-                .history()
-                .avoid(Target.of(near), System.nanoTime());
+        assertThatIOException().isThrownBy(() -> balancer.execute("orders", this::connect));
         assertThat(balancer.choose("orders").getInstanceId()).isEqualTo("far--us");
     }
 
@@ -110,6 +110,35 @@ class SitesBesideRegistryTest {
         old.instances = List.of();
 
         assertThat(ids("orders")).containsExactly("far--us");
+    }
+
+    /** The old version has only the other registry, which goes on listing it after its end. */
+    @Test
+    void aRolloutFailsOneCallForTheInstanceThatHasStopped() throws IOException {
+        LoadBalancerClient balancer = context.getBean(LoadBalancerClient.class);
+        try (Backend oldVersion = Backend.plain();
+                Backend newVersion = Backend.plain()) {
+            old.instances = List.of(their("old", oldVersion.refusingPort()));
+            node.register(
+                    Instance.of("orders", "new", "127.0.0.1", newVersion.port())
+                            .withMetadata(Map.of("gossip-id", "x"))
+                            .withStatus(InstanceStatus.STARTING));
+            await().atMost(Http.LIMIT).until(() -> !node.catalog().all("orders").isEmpty());
+            node.register(node.registered().get(0).withStatus(InstanceStatus.UP));
+            await().atMost(Http.LIMIT).until(() -> !node.route("orders").instances().isEmpty());
+            assertThat(balancer.choose("orders").getInstanceId()).isEqualTo("old");
+
+            assertThatIOException().isThrownBy(() -> balancer.execute("orders", this::connect));
+
+            for (int i = 0; i < 20; i++) {
+                assertThat(balancer.execute("orders", this::connect)).isEqualTo("new");
+            }
+        }
+    }
+
+    private String connect(ServiceInstance instance) throws IOException {
+        new Socket(instance.getHost(), instance.getPort()).close();
+        return instance.getInstanceId();
     }
 
     private void hold(Instance instance) {

@@ -13,6 +13,7 @@ import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.integration.VerifiedNamesCallers.Caller;
 import io.gossipdiscovery.integration.VerifiedNamesCallers.Get;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.routing.Target;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.node.GossipNode;
 
@@ -345,10 +346,11 @@ class VerifiedNamesTest {
     }
 
     private static boolean isEjected(Caller caller, Instance instance) {
-        ApplicationRouting routing = caller.application().getBean(ApplicationRouting.class);
-        return entries(caller, instance)
-                .flatMap(entry -> routing.history().failures(entry, System.nanoTime()).stream())
-                .anyMatch(failures -> !failures.ejectedFor().isZero());
+        return caller.application()
+                .getBean(ApplicationRouting.class)
+                .caller(instance.service())
+                .flatMap(it -> it.caller().ejection(Target.of(instance), System.nanoTime()))
+                .isPresent();
     }
 
     private static Instance instance(String service, int id, Backend backend) {

@@ -16,10 +16,19 @@ final class CallerView {
     private final boolean[] isCalled;
     private final int[] changes;
 
+    /** The catalog of each node when it was last looked at, and what its routes said. */
+    private final Catalog[] catalogs;
+
+    private final boolean[] isInRoutes;
+    private long checks;
+    private long checksWithCalls;
+
     CallerView(SimCluster cluster, int member) {
         this.cluster = cluster;
         this.member = member;
         this.isCalled = new boolean[cluster.size()];
+        this.catalogs = new Catalog[cluster.size()];
+        this.isInRoutes = new boolean[cluster.size()];
         this.changes = new int[cluster.size()];
         for (int i = 0; i < cluster.size(); i++) {
             isCalled[i] = isCalledBy(i);
@@ -34,6 +43,8 @@ final class CallerView {
                 boolean now = i != member && isCalledBy(i);
                 changes[i] += i == member || now == isCalled[i] ? 0 : 1;
                 isCalled[i] = now;
+                checks += i == member ? 0 : 1;
+                checksWithCalls += now ? 1 : 0;
             }
         }
     }
@@ -45,6 +56,11 @@ final class CallerView {
             max = Math.max(max, count);
         }
         return max;
+    }
+
+    /** Returns the part of the watched time in which an average caller used the node. */
+    double calledShare() {
+        return (double) checksWithCalls / checks;
     }
 
     /** Whether callers on all other nodes use the node. */
@@ -60,8 +76,13 @@ final class CallerView {
     private boolean isCalledBy(int node) {
         Address address = cluster.node(member).address();
         Catalog catalog = cluster.node(node).catalog();
-        return catalog.services().stream()
-                .flatMap(service -> Router.create().route(catalog, service, 0).entries().stream())
-                .anyMatch(entry -> entry.node().address().equals(address));
+        if (catalog != catalogs[node]) {
+            catalogs[node] = catalog;
+            isInRoutes[node] =
+                    catalog.services().stream()
+                            .flatMap(it -> Router.create().route(catalog, it).entries().stream())
+                            .anyMatch(entry -> entry.node().address().equals(address));
+        }
+        return isInRoutes[node];
     }
 }

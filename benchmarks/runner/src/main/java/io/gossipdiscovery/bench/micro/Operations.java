@@ -127,7 +127,7 @@ public class Operations {
     /** The load balancer does this before each call. */
     @Benchmark
     public Route readRoutable() {
-        return router.route(catalog, "cart", now);
+        return router.route(catalog, "cart");
     }
 
     /** Writes a ping with ten rumors. */

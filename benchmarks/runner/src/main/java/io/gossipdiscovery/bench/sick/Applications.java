@@ -31,8 +31,6 @@ final class Applications implements AutoCloseable {
                     "bench.role=callers",
                     "gossip.discovery.registration.enabled=false",
                     "gossip.discovery.join.required=true",
-                    // On loopback, the default is no warm-up.
-                    "gossip.discovery.load-balancer.warm-up=60s",
                     "spring.cloud.loadbalancer.retry.enabled=false",
                     // It needs less CPU than the JDK's HttpClient.
                     "spring.http.clients.imperative.factory=simple",

@@ -33,7 +33,7 @@ public record ClusterView(Address node, List<Member> members) {
 
     /** Returns what a caller would call if it had no filters and had seen no failures. */
     public static Route route(Catalog catalog, String service) {
-        return Router.create().route(catalog, service, 0);
+        return Router.create().route(catalog, service);
     }
 
     /** Returns the entries of a route without those that do not reply. */
@@ -53,7 +53,7 @@ public record ClusterView(Address node, List<Member> members) {
      */
     public static boolean isDown(Catalog catalog, String service) {
         Router router = Router.create().withInstancesWithoutPort().withoutFailOver();
-        return replying(router.route(catalog, service, 0)).isEmpty();
+        return replying(router.route(catalog, service)).isEmpty();
     }
 
     /** Returns a text such as "orders: 2 of 6 here, 67 % of calls go to us", if calls leave. */

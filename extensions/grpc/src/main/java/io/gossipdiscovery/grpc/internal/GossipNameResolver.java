@@ -3,6 +3,7 @@ package io.gossipdiscovery.grpc.internal;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.model.Subscription;
+import io.grpc.Attributes;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.NameResolver;
 import io.grpc.Status;
@@ -102,7 +103,7 @@ final class GossipNameResolver extends NameResolver {
         try {
             return Addresses.of(source.route(service));
         } catch (Throwable e) { // a filter may throw anything
-            return new Addresses(List.of(), "The look-up failed: " + e, false);
+            return Addresses.none("The look-up failed: " + e, false);
         }
     }
 
@@ -142,7 +143,8 @@ final class GossipNameResolver extends NameResolver {
 
     private void publish(Listener2 listener, Addresses found) {
         if (!found.groups().isEmpty()) {
-            listener.onResult(result(found.groups()).build());
+            Attributes attributes = Attributes.newBuilder().set(Addresses.KEY, found).build();
+            listener.onResult(result(found.groups()).setAttributes(attributes).build());
             return;
         }
         if (last != null && !last.groups().isEmpty()) {
@@ -155,7 +157,7 @@ final class GossipNameResolver extends NameResolver {
     }
 
     /**
-     * While it has a connection, round_robin ignores errors and empty lists. It would go on calling
+     * While it has a connection, a policy ignores errors and empty lists. It would go on calling
      * the last instance, even one that is out of service. So this changes the policy and at once
      * changes it back, which gives the channel a new one without connections. Running calls go on.
      */

@@ -61,6 +61,6 @@ public final class InstanceSource {
 
     /** May block, and passes on the exceptions of filters. */
     Route route(String service) {
-        return router.route(catalog.get(), service, System.nanoTime());
+        return router.route(catalog.get(), service);
     }
 }

@@ -1,26 +1,48 @@
 package io.gossipdiscovery.spring.grpc;
 
+import io.gossipdiscovery.grpc.internal.GossipPolicyProvider;
 import io.gossipdiscovery.grpc.internal.InstanceSource;
 import io.gossipdiscovery.routing.Router;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.grpc.ManagedChannelBuilder;
 
 import org.springframework.context.SmartLifecycle;
+import org.springframework.core.Ordered;
+import org.springframework.core.env.Environment;
 import org.springframework.grpc.client.GrpcChannelBuilderCustomizer;
 
 /** Gives each channel the node of its application context, and the new one after a restart. */
 final class ChannelCustomizer<T extends ManagedChannelBuilder<T>>
-        implements GrpcChannelBuilderCustomizer<T>, SmartLifecycle {
+        implements GrpcChannelBuilderCustomizer<T>, SmartLifecycle, Ordered {
+    private static final String CHANNELS = "spring.grpc.client.channel.";
+    private static final String POLICY = ".default.load-balancing-policy";
+
+    private final Environment environment;
     private final InstanceSource source;
     private volatile boolean running;
 
-    ChannelCustomizer(GossipNode node, Router router) {
+    ChannelCustomizer(GossipNode node, Router router, Environment environment) {
+        this.environment = environment;
         source = new InstanceSource(node::awaitCatalog, node::running, router);
     }
 
     @Override
     public void customize(String target, T builder) {
         source.addTo(builder);
+        // Spring passes the name of a channel as the target, if the settings have one.
+        String configured = environment.getProperty(CHANNELS + target + ".target");
+        String channel = configured == null ? "default" : target;
+        String policy = GossipPolicyProvider.policyFor(configured == null ? target : configured);
+        if (!policy.equals("round_robin")
+                && !environment.containsProperty(CHANNELS + channel + POLICY)) {
+            builder.defaultLoadBalancingPolicy(policy);
+        }
+    }
+
+    /** Runs before the application's customizers, so that they can choose another policy. */
+    @Override
+    public int getOrder() {
+        return HIGHEST_PRECEDENCE;
     }
 
     @Override

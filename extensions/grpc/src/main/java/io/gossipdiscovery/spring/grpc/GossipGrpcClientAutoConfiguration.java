@@ -10,6 +10,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
 import org.springframework.grpc.client.GrpcChannelBuilderCustomizer;
 
 /** Lets the channels of Spring gRPC have a target such as {@code gossip:///orders}. */
@@ -23,10 +24,11 @@ public final class GossipGrpcClientAutoConfiguration {
     ChannelCustomizer<?> gossipGrpcChannelCustomizer(
             GossipNode node,
             ObjectProvider<GossipDiscoveryClient> client,
-            ObjectProvider<InstanceFilter> filters) {
+            ObjectProvider<InstanceFilter> filters,
+            Environment environment) {
         GossipDiscoveryClient filtered =
                 client.getIfUnique(
                         () -> new GossipDiscoveryClient(node, 0, filters.orderedStream().toList()));
-        return new ChannelCustomizer<>(node, filtered.router());
+        return new ChannelCustomizer<>(node, filtered.router(), environment);
     }
 }

@@ -1,26 +1,24 @@
 package io.gossipdiscovery.spring.migration;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.routing.Router;
 import io.gossipdiscovery.spi.LruMap;
-import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.gossipdiscovery.spring.node.GossipNode;
+import io.gossipdiscovery.spring.spi.Candidates;
 import io.gossipdiscovery.spring.spi.RegistryMerger;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryClient;
 import org.springframework.cloud.client.discovery.composite.reactive.ReactiveCompositeDiscoveryClient;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.util.CollectionUtils;
+
+import reactor.core.publisher.Mono;
 
 import java.time.Duration;
 import java.util.Collections;
@@ -30,6 +28,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * What the discovery clients of an application with two registries share. Does nothing unless one
@@ -74,33 +73,23 @@ final class GossipRegistryMerger implements RegistryMerger, SmartLifecycle, Auto
     }
 
     @Override
-    public DiscoveryClient forLoadBalancer(DiscoveryClient primary, Duration cacheTime) {
+    public Optional<Supplier<Candidates>> source(
+            DiscoveryClient primary, String service, Duration cacheTime) {
         return primary instanceof CompositeDiscoveryClient composite
                         && CollectionUtils.firstElement(composite.getDiscoveryClients())
                                 instanceof MergingDiscoveryClient merging
-                ? merging.withCache(cacheTime)
-                : primary;
+                ? Optional.of(merging.source(service, cacheTime))
+                : Optional.empty();
     }
 
     @Override
-    public ReactiveDiscoveryClient forLoadBalancer(
-            ReactiveDiscoveryClient primary, Duration cacheTime) {
+    public Optional<Mono<Candidates>> reactiveSource(
+            ReactiveDiscoveryClient primary, String service, Duration cacheTime) {
         return primary instanceof ReactiveCompositeDiscoveryClient composite
                         && CollectionUtils.firstElement(composite.getDiscoveryClients())
                                 instanceof MergingReactiveDiscoveryClient merging
-                ? merging.withCache(cacheTime)
-                : primary;
-    }
-
-    @Override
-    public Optional<Instance> findInGossip(ServiceInstance instance) {
-        if (!isUsed
-                || instance instanceof GossipServiceInstance
-                || instance.getServiceId() == null) {
-            return Optional.empty();
-        }
-        return Optional.ofNullable(index(node.catalog(), instance.getServiceId()).of(instance))
-                .map(CatalogEntry::instance);
+                ? Optional.of(merging.source(service, cacheTime))
+                : Optional.empty();
     }
 
     private static Thread newThread(Runnable work) {
@@ -112,16 +101,12 @@ final class GossipRegistryMerger implements RegistryMerger, SmartLifecycle, Auto
     /**
      * Returns the lists for one reader.
      *
-     * @param kept how long a load balancer keeps an answer of the other registry. Null for other
-     *     readers
+     * @param kept how long the reader keeps an answer of the other registry
      */
-    MergedListCache newLists(boolean prefersGossip, @Nullable Duration kept) {
+    MergedListCache newLists(boolean prefersGossip, Duration kept) {
         isUsed = true;
         watch();
-        return new MergedListCache(
-                this,
-                new InstanceListMerger(seen, prefersGossip, kept != null),
-                kept == null ? Duration.ZERO : kept);
+        return new MergedListCache(this, new InstanceListMerger(seen, prefersGossip), kept);
     }
 
     /** Returns {@code orders} for the name with the own site, which no other registry knows. */
@@ -133,11 +118,7 @@ final class GossipRegistryMerger implements RegistryMerger, SmartLifecycle, Auto
     }
 
     RouteIndex awaitIndex(String service) {
-        return index(node.awaitCatalog(), service);
-    }
-
-    private RouteIndex index(Catalog catalog, String service) {
-        Route route = listing.route(catalog, service, 0);
+        Route route = listing.route(node.awaitCatalog(), service);
         RouteIndex last = indexes.get(service);
         if (last != null && last.route == route) {
             return last;

@@ -2,10 +2,13 @@ package io.gossipdiscovery.spring.migration;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.FailOver;
+import io.gossipdiscovery.routing.Priority;
 import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.spi.LruMap;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
+import io.gossipdiscovery.spring.spi.Candidates;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
@@ -14,10 +17,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Makes one list from a route of gossip and the list of another registry. Each instance is in it
@@ -27,8 +33,8 @@ import java.util.Set;
  *   <li>gossip, if the route leaves it out, or if it has ended lately;
  *   <li>the other registry, if the instance registers there but is not listed. An operator, a
  *       health check or a tag may be the reason. A new instance may also just be missing from a
- *       cache, so it can take the place of one that has ended. One that was never listed is also a
- *       last resort.
+ *       cache, so it takes the place of one that has ended, and stands by for those that fail. An
+ *       older one that was never listed gets calls only if there is no other.
  * </ul>
  *
  * <p>Instances of other sites only fill the places that both registries leave empty.
@@ -50,7 +56,7 @@ final class InstanceListMerger {
 
     private final InstanceLifetimes seen;
     private final boolean prefersGossip;
-    private final boolean isForCalls;
+
     private final Map<String, Verdict> verdicts =
             Collections.synchronizedMap(new LruMap<>(MAX_IDS));
 
@@ -58,17 +64,14 @@ final class InstanceListMerger {
      * Creates the merge for one reader of the other registry.
      *
      * @param prefersGossip whether an instance that both know has gossip's address and metadata
-     * @param isForCalls whether instances that have ended are a last resort. After a rollback, a
-     *     process without gossip may answer at their address
      */
-    InstanceListMerger(InstanceLifetimes seen, boolean prefersGossip, boolean isForCalls) {
+    InstanceListMerger(InstanceLifetimes seen, boolean prefersGossip) {
         this.seen = seen;
         this.prefersGossip = prefersGossip;
-        this.isForCalls = isForCalls;
     }
 
     /**
-     * Returns the instances to call.
+     * Returns the list for a discovery client, which knows no priorities.
      *
      * @param theirs null if the other registry has failed
      */
@@ -77,18 +80,35 @@ final class InstanceListMerger {
             RouteIndex index,
             @Nullable List<ServiceInstance> theirs,
             long nowNanos) {
-        List<ServiceInstance> ours = index.instances;
+        SingleMerge merge = merge(service, index, theirs, nowNanos);
+        merge.addRemote(index.instances);
+        if (merge.merged.isEmpty()) {
+            return Stream.concat(merge.standby.stream(), merge.lastResort.stream()).toList();
+        }
+        return merge.merged.equals(index.instances) ? index.instances : merge.merged;
+    }
+
+    /** Returns the instances of all priorities, for the load balancer. */
+    Candidates candidates(
+            String service,
+            RouteIndex index,
+            @Nullable List<ServiceInstance> theirs,
+            long nowNanos) {
+        return merge(service, index, theirs, nowNanos).candidates();
+    }
+
+    private SingleMerge merge(
+            String service,
+            RouteIndex index,
+            @Nullable List<ServiceInstance> theirs,
+            long nowNanos) {
         SingleMerge merge = new SingleMerge(service, index, nowNanos);
         if (theirs != null) {
             // The other registry may be a bridge, which lists what the route has.
             theirs.stream().filter(it -> !isRemote(it)).forEach(merge::addTheirs);
         }
-        merge.addOurs(ours, theirs);
-        merge.addRemote(ours);
-        if (merge.merged.isEmpty()) {
-            return merge.lastResort.isEmpty() && isForCalls ? merge.ended : merge.lastResort;
-        }
-        return merge.merged.equals(ours) ? ours : merge.merged;
+        merge.addOurs(index.instances, theirs);
+        return merge;
     }
 
     private static boolean isRemote(ServiceInstance instance) {
@@ -100,7 +120,16 @@ final class InstanceListMerger {
     private final class SingleMerge {
         final List<ServiceInstance> merged = new ArrayList<>();
         final List<ServiceInstance> ended = new ArrayList<>();
+
+        /** The instances that are too new for the other registry's list. */
+        final List<ServiceInstance> standby = new ArrayList<>();
+
+        /** The older instances that the other registry has never listed, perhaps on purpose. */
         final List<ServiceInstance> lastResort = new ArrayList<>();
+
+        /** Gossip's entry for each instance that was added from its route. */
+        private final Map<ServiceInstance, CatalogEntry> entries = new IdentityHashMap<>();
+
         private final Map<CatalogEntry, ServiceInstance> inBoth = new HashMap<>();
         private final Set<CatalogEntry> inDoubt = new HashSet<>();
         private final String service;
@@ -148,8 +177,10 @@ final class InstanceListMerger {
                     continue;
                 }
                 if (their == null && id != null && !admit(id, theirs)) {
-                    if (verdicts.get(id) != Verdict.TAKEN_OUT) {
-                        lastResort.add(ours.get(i));
+                    Verdict verdict = verdicts.get(id);
+                    if (verdict != Verdict.TAKEN_OUT) {
+                        (verdict == null ? standby : lastResort).add(ours.get(i));
+                        entries.put(ours.get(i), entry);
                     }
                     continue;
                 }
@@ -157,8 +188,60 @@ final class InstanceListMerger {
                         their != null
                                 && !prefersGossip
                                 && Objects.equals(id, SharedInstanceId.of(their));
-                merged.add(useTheirs ? their : ours.get(i));
+                ServiceInstance listed = their != null && useTheirs ? their : ours.get(i);
+                merged.add(listed);
+                entries.put(listed, entry);
             }
+        }
+
+        Candidates candidates() {
+            Map<CatalogEntry, Candidate<CatalogEntry>> inGossip = new LinkedHashMap<>();
+            index.route.candidates().forEach(it -> inGossip.put(it.instance(), it));
+            inGossip.keySet().removeAll(inDoubt);
+            List<Candidate<ServiceInstance>> all = new ArrayList<>();
+            merged.forEach(it -> all.add(candidate(it, Priority.HEALTHY, inGossip)));
+            standby.forEach(it -> all.add(candidate(it, Priority.STANDBY, inGossip)));
+            if (all.isEmpty()) {
+                lastResort.forEach(it -> all.add(candidate(it, Priority.LAST_RESORT, inGossip)));
+            }
+            // What is left are other sites, and instances that gossip has in doubt.
+            inGossip.forEach(
+                    (entry, candidate) -> {
+                        if (entry.site().isPresent()
+                                || inBoth.containsKey(entry)
+                                || SharedInstanceId.of(entry.instance()) == null) {
+                            all.add(
+                                    candidate.withInstance(
+                                            GossipServiceInstance.of(
+                                                    index.name, entry.instance())));
+                        }
+                    });
+            // After a rollback, a process without gossip may answer at the address of one that has
+            // ended.
+            ended.forEach(
+                    it ->
+                            all.add(
+                                    Candidate.of(it, Priority.LAST_RESORT)
+                                            .withPriority(
+                                                    Priority.LAST_RESORT, Integer.MAX_VALUE)));
+            return new Candidates(all, index.route.needed());
+        }
+
+        /**
+         * Gives an instance the priority that the other registry allows, unless gossip's is lower.
+         */
+        private Candidate<ServiceInstance> candidate(
+                ServiceInstance instance,
+                Priority best,
+                Map<CatalogEntry, Candidate<CatalogEntry>> inGossip) {
+            Candidate<CatalogEntry> known = inGossip.remove(entries.get(instance));
+            if (known == null) {
+                return Candidate.of(instance, best);
+            }
+            Candidate<ServiceInstance> candidate = known.withInstance(instance);
+            return known.priority().compareTo(best) < 0
+                    ? candidate.withPriority(best, 0)
+                    : candidate;
         }
 
         void addRemote(List<ServiceInstance> ours) {

@@ -1,6 +1,9 @@
 package io.gossipdiscovery.spring.migration;
 
+import io.gossipdiscovery.routing.Candidate;
+import io.gossipdiscovery.routing.Priority;
 import io.gossipdiscovery.spi.Printable;
+import io.gossipdiscovery.spring.spi.Candidates;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -40,6 +43,15 @@ final class MergedListCache {
         }
     }
 
+    /** The latest candidates, and what they were made from. */
+    private record Merged(
+            RouteIndex index,
+            @Nullable List<ServiceInstance> theirs,
+            long nanos,
+            Candidates candidates) {}
+
+    private volatile @Nullable Merged merged;
+
     private final GossipRegistryMerger merger;
     private final InstanceListMerger merge;
     private final long keptNanos;
@@ -51,21 +63,31 @@ final class MergedListCache {
 
     private final AtomicBoolean isFailing = new AtomicBoolean();
 
+    /** Returns fixed addresses from the settings as candidates. */
+    static Candidates fixed(List<ServiceInstance> instances) {
+        return new Candidates(
+                instances.stream().map(it -> Candidate.of(it, Priority.HEALTHY)).toList(), 1);
+    }
+
     MergedListCache(GossipRegistryMerger merger, InstanceListMerger merge, Duration kept) {
         this.merger = merger;
         this.merge = merge;
         this.keptNanos = TimeUnit.NANOSECONDS.convert(kept);
     }
 
-    /** Returns the instances, or none if the other registry must be asked. */
-    List<ServiceInstance> known(String service) {
+    /** Returns whether the other registry must be asked, because no recent answer is kept. */
+    boolean mustAsk(String service) {
         Answer answer = kept.get(service);
-        return answer == null || System.nanoTime() - answer.askAgainNanos >= 0
-                ? List.of()
-                : merged(service, answer.instances);
+        return answer == null || System.nanoTime() - answer.askAgainNanos >= 0;
     }
 
-    List<ServiceInstance> answered(String service, List<ServiceInstance> theirs) {
+    /** Returns the kept list of the other registry, or null if it has failed or none is kept. */
+    @Nullable List<ServiceInstance> kept(String service) {
+        Answer answer = kept.get(service);
+        return answer == null ? null : answer.instances;
+    }
+
+    void answered(String service, List<ServiceInstance> theirs) {
         isFailing.set(false);
         long now = System.nanoTime();
         Answer last = kept.get(service);
@@ -80,11 +102,9 @@ final class MergedListCache {
                                 theirs,
                                 theirs.isEmpty() ? now - STALE_NANOS : now,
                                 now + keptNanos));
-        return merged(service, theirs);
     }
 
-    /** Returns the instances without a new answer of the other registry. May return none. */
-    List<ServiceInstance> failed(String service, Throwable failure) {
+    void failed(String service, Throwable failure) {
         if (!isFailing.getAndSet(true)) {
             log.warn(
                     "The other registry does not answer. Callers still find the instances that gossip knows: {}",
@@ -97,7 +117,6 @@ final class MergedListCache {
                         ? new Answer(last.instances, last.listedNanos, retryTime(now))
                         : new Answer(null, now - STALE_NANOS, retryTime(now));
         keep(service, next);
-        return merged(service, next.instances);
     }
 
     private long retryTime(long nowNanos) {
@@ -110,7 +129,28 @@ final class MergedListCache {
         }
     }
 
-    private List<ServiceInstance> merged(String service, @Nullable List<ServiceInstance> theirs) {
+    /** Returns the candidates for the load balancer. They are merged again only now and then. */
+    Candidates candidates(String service, @Nullable List<ServiceInstance> theirs) {
+        RouteIndex index = merger.awaitIndex(service);
+        long now = System.nanoTime();
+        Merged last = merged;
+        if (last == null
+                || last.index != index
+                || last.theirs != theirs
+                || now - last.nanos >= RETRY_NANOS) {
+            last =
+                    new Merged(
+                            index,
+                            theirs,
+                            now,
+                            merge.candidates(
+                                    merger.nameInOtherRegistry(service), index, theirs, now));
+            merged = last;
+        }
+        return last.candidates;
+    }
+
+    List<ServiceInstance> list(String service, @Nullable List<ServiceInstance> theirs) {
         RouteIndex index = merger.awaitIndex(service);
         return merge.of(merger.nameInOtherRegistry(service), index, theirs, System.nanoTime());
     }

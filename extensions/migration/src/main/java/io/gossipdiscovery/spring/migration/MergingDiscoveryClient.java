@@ -1,6 +1,7 @@
 package io.gossipdiscovery.spring.migration;
 
 import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
+import io.gossipdiscovery.spring.spi.Candidates;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
@@ -11,6 +12,8 @@ import org.springframework.cloud.client.discovery.simple.SimpleDiscoveryClient;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -25,19 +28,18 @@ final class MergingDiscoveryClient extends CompositeDiscoveryClient {
     private MergingDiscoveryClient(
             List<DiscoveryClient> all,
             CompositeMembers<DiscoveryClient> clients,
-            GossipRegistryMerger merger,
-            @Nullable Duration kept) {
+            GossipRegistryMerger merger) {
         super(new ArrayList<>(all));
         this.clients = clients;
         this.merger = merger;
-        this.lists = merger.newLists(clients.prefersGossip(), kept);
+        this.lists = merger.newLists(clients.prefersGossip(), Duration.ZERO);
     }
 
     /** If the composite has gossip and another registry, makes a merging client its only member. */
     static void install(CompositeDiscoveryClient composite, Supplier<GossipRegistryMerger> merger) {
         List<DiscoveryClient> all = composite.getDiscoveryClients();
         CompositeMembers.of(all, GossipDiscoveryClient.class, SimpleDiscoveryClient.class)
-                .map(members -> new MergingDiscoveryClient(all, members, merger.get(), null))
+                .map(members -> new MergingDiscoveryClient(all, members, merger.get()))
                 .ifPresent(
                         merging -> {
                             all.clear();
@@ -46,37 +48,56 @@ final class MergingDiscoveryClient extends CompositeDiscoveryClient {
     }
 
     /**
-     * Returns a client for the load balancer of one service, which keeps the other registry's
-     * answer for a time.
+     * Returns the source of one load balancer, which keeps the other registry's answer for a time.
      */
-    DiscoveryClient withCache(Duration time) {
-        return new MergingDiscoveryClient(getDiscoveryClients(), clients, merger, time);
+    Supplier<Candidates> source(String service, Duration cacheTime) {
+        MergedListCache cache = merger.newLists(clients.prefersGossip(), cacheTime);
+        return () ->
+                find(
+                        service,
+                        cache,
+                        MergedListCache::fixed,
+                        theirs -> cache.candidates(service, theirs),
+                        it -> it.all().isEmpty());
     }
 
     @Override
     public List<ServiceInstance> getInstances(String service) {
-        List<ServiceInstance> found = first(clients.before(), service);
-        if (found.isEmpty()) {
-            found = lists.known(service);
-        }
-        if (found.isEmpty()) {
-            found = ask(service);
-        }
-        return found.isEmpty() ? first(clients.after(), service) : found;
+        return find(
+                service,
+                lists,
+                fixed -> fixed,
+                theirs -> lists.list(service, theirs),
+                List::isEmpty);
     }
 
-    private List<ServiceInstance> ask(String service) {
-        List<ServiceInstance> theirs;
-        try {
-            theirs = first(clients.others(), merger.nameInOtherRegistry(service));
-        } catch (RuntimeException e) {
-            List<ServiceInstance> rest = lists.failed(service, e);
-            if (rest.isEmpty()) {
-                throw e;
-            }
-            return rest;
+    /** Returns the first result that is not empty, in the order of Spring Cloud's composite. */
+    private <T> T find(
+            String service,
+            MergedListCache cache,
+            Function<List<ServiceInstance>, T> ofFixed,
+            Function<@Nullable List<ServiceInstance>, T> merge,
+            Predicate<T> isEmpty) {
+        List<ServiceInstance> before = first(clients.before(), service);
+        if (!before.isEmpty()) {
+            return ofFixed.apply(before);
         }
-        return lists.answered(service, theirs);
+        T found = cache.mustAsk(service) ? null : merge.apply(cache.kept(service));
+        if (found == null || isEmpty.test(found)) {
+            try {
+                List<ServiceInstance> theirs =
+                        first(clients.others(), merger.nameInOtherRegistry(service));
+                cache.answered(service, theirs);
+                found = merge.apply(theirs);
+            } catch (RuntimeException e) {
+                cache.failed(service, e);
+                found = merge.apply(cache.kept(service));
+                if (isEmpty.test(found)) {
+                    throw e;
+                }
+            }
+        }
+        return isEmpty.test(found) ? ofFixed.apply(first(clients.after(), service)) : found;
     }
 
     private static List<ServiceInstance> first(List<DiscoveryClient> clients, String service) {

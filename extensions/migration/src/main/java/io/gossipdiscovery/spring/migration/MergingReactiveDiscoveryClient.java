@@ -1,6 +1,7 @@
 package io.gossipdiscovery.spring.migration;
 
 import io.gossipdiscovery.spring.discovery.GossipReactiveDiscoveryClient;
+import io.gossipdiscovery.spring.spi.Candidates;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
@@ -14,6 +15,8 @@ import reactor.core.publisher.Mono;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -28,12 +31,11 @@ final class MergingReactiveDiscoveryClient extends ReactiveCompositeDiscoveryCli
     private MergingReactiveDiscoveryClient(
             List<ReactiveDiscoveryClient> all,
             CompositeMembers<ReactiveDiscoveryClient> clients,
-            GossipRegistryMerger merger,
-            @Nullable Duration kept) {
+            GossipRegistryMerger merger) {
         super(new ArrayList<>(all));
         this.clients = clients;
         this.merger = merger;
-        this.lists = merger.newLists(clients.prefersGossip(), kept);
+        this.lists = merger.newLists(clients.prefersGossip(), Duration.ZERO);
     }
 
     /** If the composite has gossip and another registry, makes a merging client its only member. */
@@ -44,10 +46,7 @@ final class MergingReactiveDiscoveryClient extends ReactiveCompositeDiscoveryCli
                         all,
                         GossipReactiveDiscoveryClient.class,
                         SimpleReactiveDiscoveryClient.class)
-                .map(
-                        members ->
-                                new MergingReactiveDiscoveryClient(
-                                        all, members, merger.get(), null))
+                .map(members -> new MergingReactiveDiscoveryClient(all, members, merger.get()))
                 .ifPresent(
                         merging -> {
                             all.clear();
@@ -56,38 +55,71 @@ final class MergingReactiveDiscoveryClient extends ReactiveCompositeDiscoveryCli
     }
 
     /**
-     * Returns a client for the load balancer of one service, which keeps the other registry's
-     * answer for a time.
+     * Returns the source of one load balancer, which keeps the other registry's answer for a time.
      */
-    ReactiveDiscoveryClient withCache(Duration time) {
-        return new MergingReactiveDiscoveryClient(getDiscoveryClients(), clients, merger, time);
+    Mono<Candidates> source(String service, Duration cacheTime) {
+        MergedListCache cache = merger.newLists(clients.prefersGossip(), cacheTime);
+        return Mono.defer(
+                        () ->
+                                find(
+                                        service,
+                                        cache,
+                                        MergedListCache::fixed,
+                                        theirs -> cache.candidates(service, theirs),
+                                        it -> it.all().isEmpty()))
+                .defaultIfEmpty(MergedListCache.fixed(List.of()));
     }
 
     @Override
     public Flux<ServiceInstance> getInstances(String service) {
-        // Gossip's own client waits for a starting node without blocking, so the merge need not.
-        Mono<List<ServiceInstance>> known =
-                clients.gossip()
-                        .getInstances(service)
-                        .then(Mono.fromSupplier(() -> lists.known(service)));
-        return first(clients.before(), service)
-                .concatWith(known)
-                .concatWith(Mono.defer(() -> ask(service)))
-                .concatWith(first(clients.after(), service))
-                .filter(found -> !found.isEmpty())
-                .next()
+        return find(
+                        service,
+                        lists,
+                        fixed -> fixed,
+                        theirs -> lists.list(service, theirs),
+                        List::isEmpty)
                 .flatMapIterable(found -> found);
     }
 
-    private Mono<List<ServiceInstance>> ask(String service) {
-        return first(clients.others(), merger.nameInOtherRegistry(service))
-                .defaultIfEmpty(List.of())
-                .map(theirs -> lists.answered(service, theirs))
-                .onErrorResume(
-                        failure -> {
-                            List<ServiceInstance> rest = lists.failed(service, failure);
-                            return rest.isEmpty() ? Mono.error(failure) : Mono.just(rest);
-                        });
+    /** Returns the first result that is not empty, in the order of Spring Cloud's composite. */
+    private <T> Mono<T> find(
+            String service,
+            MergedListCache cache,
+            Function<List<ServiceInstance>, T> ofFixed,
+            Function<@Nullable List<ServiceInstance>, T> merge,
+            Predicate<T> isEmpty) {
+        // Gossip's own client waits for a starting node without blocking, so the merge need not.
+        Mono<T> known =
+                clients.gossip()
+                        .getInstances(service)
+                        .next()
+                        .then(
+                                Mono.defer(
+                                        () ->
+                                                cache.mustAsk(service)
+                                                        ? Mono.empty()
+                                                        : Mono.just(
+                                                                merge.apply(cache.kept(service)))));
+        Mono<T> asked =
+                first(clients.others(), merger.nameInOtherRegistry(service))
+                        .defaultIfEmpty(List.of())
+                        .doOnNext(theirs -> cache.answered(service, theirs))
+                        .map(merge::apply)
+                        .onErrorResume(
+                                failure -> {
+                                    cache.failed(service, failure);
+                                    T rest = merge.apply(cache.kept(service));
+                                    return isEmpty.test(rest)
+                                            ? Mono.error(failure)
+                                            : Mono.just(rest);
+                                });
+        return Flux.concat(
+                        first(clients.before(), service).map(ofFixed),
+                        known,
+                        asked,
+                        first(clients.after(), service).map(ofFixed))
+                .filter(isEmpty.negate())
+                .next();
     }
 
     private static Mono<List<ServiceInstance>> first(

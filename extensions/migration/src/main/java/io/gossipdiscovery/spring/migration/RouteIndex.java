@@ -18,6 +18,9 @@ import java.util.Map;
  * too. Immutable.
  */
 final class RouteIndex {
+    /** The name that was asked for, which may include a site. */
+    final String name;
+
     final Route route;
 
     /** The entries of the route as Spring Cloud's type, in the same order. */
@@ -27,6 +30,7 @@ final class RouteIndex {
     private final Map<String, CatalogEntry> byAddress = new HashMap<>();
 
     RouteIndex(String service, Route route) {
+        this.name = service;
         this.route = route;
         this.instances =
                 route.instances().stream()

@@ -32,7 +32,7 @@ import java.util.TreeMap;
 /** Gossip knows machine N as 10.0.0.N, and the other registry knows it as host-N. */
 class InstanceListMergerTest {
     private final InstanceLifetimes seen = new InstanceLifetimes();
-    private InstanceListMerger merge = new InstanceListMerger(seen, false, false);
+    private InstanceListMerger merge = new InstanceListMerger(seen, false);
     private List<Member> members = List.of();
     private long nowNanos;
 
@@ -46,7 +46,7 @@ class InstanceListMergerTest {
 
     @Test
     void ifGossipComesFirstItsDescriptionIsUsed() {
-        merge = new InstanceListMerger(seen, true, false);
+        merge = new InstanceListMerger(seen, true);
         gossip(member(2, "b", UP));
 
         assertThat(hosts(their(1, null), their(2, "b"))).containsExactly("host-1", "10.0.0.2");
@@ -178,16 +178,32 @@ class InstanceListMergerTest {
 
     @Test
     void afterARollbackOfTheOnlyInstanceCallsTryItsAddress() {
-        merge = new InstanceListMerger(seen, false, true);
         gossip(member(1, "a", UP));
         gossip();
 
-        assertThat(hosts(their(1, "a"))).containsExactly("host-1");
+        assertThat(priorities(their(1, "a"))).containsExactly("host-1 LAST_RESORT");
+    }
+
+    @Test
+    void aNewInstanceThatIsNotListedStandsBy() {
+        nowNanos = InstanceLifetimes.NEW_NANOS;
+        gossip(member(2, "b", UP));
+
+        assertThat(priorities(their(1, null)))
+                .containsExactly("host-1 HEALTHY", "10.0.0.2 STANDBY");
+    }
+
+    @Test
+    void anInstanceThatTheOtherRegistryWithholdsHasNoPriority() {
+        gossip(member(1, "a", UP), member(2, "b", UP), member(3, "c", UP));
+        assertThat(priorities(their(1, "a"), their(2, "b")))
+                .containsExactly("host-1 HEALTHY", "host-2 HEALTHY");
+
+        assertThat(priorities(their(1, "a"))).containsExactly("host-1 HEALTHY");
     }
 
     @Test
     void theLastInstanceCanBeTakenOutToo() {
-        merge = new InstanceListMerger(seen, false, true);
         gossip(member(1, "a", UP));
         hosts(their(1, "a"));
 
@@ -217,10 +233,17 @@ class InstanceListMergerTest {
         seen.update(members, 0, nowNanos);
     }
 
+    private List<String> priorities(ServiceInstance... theirs) {
+        RouteIndex index =
+                new RouteIndex("stock", Router.create().route(MemberCatalog.of(members), "stock"));
+        return merge.candidates("STOCK", index, List.of(theirs), nowNanos).all().stream()
+                .map(it -> it.instance().getHost() + " " + it.priority())
+                .toList();
+    }
+
     private List<String> hosts(ServiceInstance... theirs) {
         RouteIndex index =
-                new RouteIndex(
-                        "stock", Router.create().route(MemberCatalog.of(members), "stock", 0));
+                new RouteIndex("stock", Router.create().route(MemberCatalog.of(members), "stock"));
         return merge.of("STOCK", index, theirs == null ? null : List.of(theirs), nowNanos).stream()
                 .map(ServiceInstance::getHost)
                 .toList();

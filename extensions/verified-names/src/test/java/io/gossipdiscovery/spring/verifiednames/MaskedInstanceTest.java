@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
-import io.gossipdiscovery.spring.internal.discovery.CallTargets;
 import io.gossipdiscovery.spring.internal.monitoring.CallRecorder;
 import io.gossipdiscovery.spring.internal.monitoring.CalledServices;
 
@@ -26,7 +25,7 @@ class MaskedInstanceTest {
                         new VerifyProperties("shop", "{service}.shop"),
                         DefaultSslBundleRegistry::new);
 
-        new CallRecorder("orders", called, new CallTargets(security, null))
+        new CallRecorder("orders", called, security)
                 .onStartRequest(
                         new DefaultRequest<>(),
                         new DefaultResponse(new MaskedInstance("orders", real)));

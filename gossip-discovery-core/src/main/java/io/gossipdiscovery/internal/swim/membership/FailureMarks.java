@@ -6,6 +6,11 @@ import io.gossipdiscovery.internal.swim.runtime.Timers;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.FailureEvidence;
 import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.model.NodeMetadata;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
 
 /**
  * Marks members as flapping or lost, and removes the marks when their time ends. Each node does
@@ -50,27 +55,73 @@ final class FailureMarks {
         }
     }
 
-    static boolean isComeback(MemberState member, Rumor.StatusRumor rumor) {
-        boolean isRestart = rumor.about().generation() > member.id.generation();
-        return rumor.status() == MemberStatus.ALIVE
-                && (member.status == MemberStatus.DEAD || isRestart && member.isLive());
+    /** Updates the flap penalty of a member to which a rumor is about to be applied. */
+    void beforeStatusChange(MemberState member, Rumor.StatusRumor rumor) {
+        if (rumor.status() == MemberStatus.LEFT) {
+            clearFlapPenalty(member);
+        } else if (rumor.status() == MemberStatus.DEAD) {
+            cancelFlapPenalty(member); // only the time in which it runs shows that it is stable
+        } else if (isComeback(member, rumor)) {
+            addFlapPenalty(member);
+        }
     }
 
-    void addFlapPenalty(MemberState member) {
+    /** Ends the flap penalty of an address at which only other services run now. */
+    void afterMetadataChange(MemberState member) {
+        FlapPenalty penalty = member.flapPenalty;
+        if (penalty != null) {
+            List<String> services = servicesOf(member);
+            if (!services.isEmpty() && Collections.disjoint(services, penalty.services())) {
+                clearFlapPenalty(member);
+            }
+        }
+    }
+
+    private boolean isComeback(MemberState member, Rumor.StatusRumor rumor) {
+        boolean isRestart = rumor.about().generation() > member.id.generation();
+        Suspicion suspicion = member.suspicion;
+        boolean endsPause =
+                rumor.status() == MemberStatus.ALIVE
+                        && suspicion != null
+                        && suspicion.showsPause(members.self().id());
+        return member.status == MemberStatus.DEAD || isRestart && member.isLive() || endsPause;
+    }
+
+    private void addFlapPenalty(MemberState member) {
         int limit = context.config().suspicion().flapLimit();
         if (limit == 0 || isOnThisMachine(member.address())) {
             return;
         }
-        int returns = member.flapPenalty == null ? 1 : member.flapPenalty.returns() + 1;
+        FlapPenalty before = member.flapPenalty;
+        int returns = before == null ? 1 : before.returns() + 1;
+        List<String> services = servicesOf(member);
+        if (services.isEmpty() && before != null) {
+            services = before.services(); // this time, it failed before it registered anything
+        }
         cancelFlapPenalty(member);
         Timers.Timer end =
                 context.timers()
                         .schedule(FlapPenalty.STEADY_NANOS, () -> removeFlapPenalty(member));
-        member.flapPenalty = new FlapPenalty(returns, limit, end);
+        member.flapPenalty = new FlapPenalty(returns, limit, services, end);
+    }
+
+    private static List<String> servicesOf(MemberState member) {
+        NodeMetadata metadata = member.metadata();
+        return metadata == null
+                ? List.of()
+                : metadata.instances().stream()
+                        .map(it -> it.service().toLowerCase(Locale.ROOT))
+                        .distinct()
+                        .toList();
     }
 
     private void removeFlapPenalty(MemberState member) {
         members.update(member, null, false, () -> member.flapPenalty = null);
+    }
+
+    private void clearFlapPenalty(MemberState member) {
+        cancelFlapPenalty(member);
+        member.flapPenalty = null;
     }
 
     void cancelFlapPenalty(MemberState member) {

@@ -44,8 +44,9 @@ public final class MemberState {
     Timers.@Nullable Timer lostTimer;
 
     /**
-     * Counts how often the member recently restarted or came back from DEAD, so that callers can
-     * avoid an unstable member. Null if neither happened, or if counting is turned off.
+     * Counts how often the member recently restarted or came back from DEAD or a pause, so that
+     * callers can avoid an unstable member. Null if none of this happened, or if counting is turned
+     * off.
      */
     @Nullable FlapPenalty flapPenalty;
 

@@ -156,7 +156,13 @@ public final class Membership {
         int countedBytes = MetadataLimit.countedBytes(metadata, rumor.content().length);
         if (metadataLimit.hasRoom(member, countedBytes)) {
             members.update(
-                    member, rumor, mustGossip, () -> member.setMetadata(metadata, rumor.content()));
+                    member,
+                    rumor,
+                    mustGossip,
+                    () -> {
+                        member.setMetadata(metadata, rumor.content());
+                        marks.afterMetadataChange(member);
+                    });
         } else {
             reject(rumor, Rejection.METADATA_LIMIT);
             metadataLimit.refuse(member, MetadataLimit.Refused.of(rumor, countedBytes));
@@ -258,7 +264,6 @@ public final class Membership {
     }
 
     private void replace(MemberState member, Rumor.StatusRumor rumor, boolean mustGossip) {
-        boolean isComeback = FailureMarks.isComeback(member, rumor);
         boolean isLost = FailureMarks.becomesLost(member, rumor);
         // This node may have spread the suspicion, so it also spreads the refutation. Some members
         // may be unable to receive it from the suspect itself.
@@ -269,6 +274,7 @@ public final class Membership {
                 rumor,
                 (mustGossip || isRefutation) && isWorthGossiping(rumor),
                 () -> {
+                    marks.beforeStatusChange(member, rumor);
                     endStatus(member);
                     if (!member.id.equals(rumor.about())) {
                         member.restart(rumor.about());
@@ -280,9 +286,6 @@ public final class Membership {
                     startStatus(member, rumor, config.forgetAfter().toNanos() / 2);
                     if (isLost) {
                         marks.startLost(member);
-                    }
-                    if (isComeback) {
-                        marks.addFlapPenalty(member);
                     }
                 });
     }

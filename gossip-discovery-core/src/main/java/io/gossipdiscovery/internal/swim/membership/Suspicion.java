@@ -108,6 +108,15 @@ public final class Suspicion {
         return isNew;
     }
 
+    /**
+     * Returns whether the suspect was paused: it accepted a connection without replying, and was
+     * late with its refutation. This node's own report is not enough, because all members look
+     * frozen to a node that receives nothing.
+     */
+    boolean showsPause(NodeId self) {
+        return isFrozen && isCredible && !reporters.equals(List.of(self));
+    }
+
     /** Returns whether the given node has reported a refused connection to the suspect. */
     public boolean isRefusedReporter(NodeId node) {
         return has(refusedReporters, node);

@@ -6,8 +6,6 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
-import io.gossipdiscovery.routing.CallStatistics.State;
-import io.gossipdiscovery.spring.internal.monitoring.InstanceFigures;
 
 import org.jspecify.annotations.Nullable;
 
@@ -17,8 +15,6 @@ import org.jspecify.annotations.Nullable;
  */
 public enum CallStatus {
     UP,
-    /** It is up, and gets a growing share of this application's calls because it is new. */
-    WARMING_UP,
     STARTING,
     DRAINING,
     OUT_OF_SERVICE,
@@ -63,17 +59,11 @@ public enum CallStatus {
     }
 
     /** Returns this state or, if it is less severe, what this application's calls have shown. */
-    CallStatus with(boolean isEjected, @Nullable InstanceFigures figures) {
+    CallStatus with(boolean isEjected, boolean isOutlier) {
         if (isEjected && this != DOWN && !isOfNode()) {
             return EJECTED;
         }
-        if (this != UP || figures == null) {
-            return this;
-        }
-        if (figures.isAvoided()) {
-            return AVOIDED;
-        }
-        return figures.state() == State.WARMING_UP ? WARMING_UP : UP;
+        return this == UP && isOutlier ? AVOIDED : this;
     }
 
     /** Returns false if this state says that the instance's node does not reply. */

@@ -10,11 +10,14 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-import io.gossipdiscovery.routing.CallHistory;
-import io.gossipdiscovery.routing.CallHistory.Failures;
+import io.gossipdiscovery.routing.CallStatistics;
+import io.gossipdiscovery.routing.CallStatistics.Outlier;
+import io.gossipdiscovery.routing.Caller;
+import io.gossipdiscovery.routing.Ejection;
 import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.routing.Route.Reason;
 import io.gossipdiscovery.routing.Router;
+import io.gossipdiscovery.routing.Target;
 import io.gossipdiscovery.spi.SimilarNames;
 import io.gossipdiscovery.spi.node.ClientView;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.EjectionDescriptor;
@@ -27,19 +30,20 @@ import io.gossipdiscovery.spring.internal.actuator.ServiceDescriptor.EndDescript
 import io.gossipdiscovery.spring.internal.actuator.ServiceDescriptor.ServiceState;
 import io.gossipdiscovery.spring.internal.actuator.SitesDescriptor.FailOverDescriptor;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
-import io.gossipdiscovery.spring.internal.monitoring.AvoidedInstances;
+import io.gossipdiscovery.spring.internal.discovery.ServiceCaller;
 import io.gossipdiscovery.spring.internal.monitoring.CalledServices;
 import io.gossipdiscovery.spring.internal.monitoring.CalledServices.Found;
 import io.gossipdiscovery.spring.internal.monitoring.CalledServices.Tries;
-import io.gossipdiscovery.spring.internal.monitoring.InstanceFigures;
 import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.ServiceInstance;
 
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +52,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -61,11 +66,10 @@ final class ClusterDescriber {
 
     private final GossipDiscovery running;
     private final @Nullable GossipServiceRegistry registry;
-    private final CallHistory history;
+    private final ApplicationRouting routing;
     private final List<Member> members;
     private final Catalog catalog;
     private final Function<String, Route> routes;
-    private final AvoidedInstances avoided;
     private final long nowNanos = System.nanoTime();
     private final Instant now = Instant.ofEpochMilli(System.currentTimeMillis());
 
@@ -73,7 +77,7 @@ final class ClusterDescriber {
     private final Map<Key, Answer> answers = new HashMap<>();
 
     private final List<CatalogEntry> held = new ArrayList<>();
-    private final Map<Key, InstanceFigures> figures = new LinkedHashMap<>();
+    private final Map<Key, Figures> figures = new LinkedHashMap<>();
 
     /** The instances that ended in the last hour, by service, latest first. */
     private final Map<String, List<EndedInstance>> ended =
@@ -85,12 +89,10 @@ final class ClusterDescriber {
             GossipDiscovery running,
             @Nullable GossipServiceRegistry registry,
             ApplicationRouting routing,
-            CalledServices called,
-            AvoidedInstances avoided) {
+            CalledServices called) {
         this.running = running;
         this.registry = registry;
-        this.avoided = avoided;
-        this.history = routing.history();
+        this.routing = routing;
         members = running.members();
         // A node records an end before it changes its members, so this order misses no service.
         for (EndedInstance it : running.diagnostics().endedInstances()) {
@@ -98,10 +100,15 @@ final class ClusterDescriber {
         }
         catalog = running.catalog();
         Router local = routing.router().withoutFailOver();
+        Map<String, Route> known = new HashMap<>();
         routes =
-                name ->
-                        (isInOtherRegistry(name) ? local : routing.router())
-                                .route(catalog, name, nowNanos);
+                service ->
+                        known.computeIfAbsent(
+                                service,
+                                name ->
+                                        isInOtherRegistry(name)
+                                                ? local.route(catalog, name)
+                                                : routing.route(catalog, name, nowNanos));
         called.list(now).forEach(it -> tries.put(it.service(), it));
         for (String service : catalog.services()) {
             addRoute(service);
@@ -119,16 +126,26 @@ final class ClusterDescriber {
 
     private void addRoute(String service) {
         Route route = routes.apply(service);
-        route.entries().forEach(entry -> add(entry, null));
-        route.leftOut().forEach(this::add);
-        route.remoteLeftOut().forEach(this::add);
-        avoided.figures(route, nowNanos).forEach(it -> figures.put(Key.of(it.entry()), it));
-    }
-
-    private void add(CatalogEntry entry, @Nullable Reason reason) {
-        Failures failures = history.failures(entry, nowNanos).orElse(null);
-        boolean isEjected = failures != null && !failures.ejectedFor().isZero();
-        answers.put(Key.of(entry), new Answer(reason, isEjected ? failures : null));
+        Optional<Caller<ServiceInstance>> caller =
+                routing.caller(service).map(ServiceCaller::caller);
+        Map<Target, CallStatistics> statistics =
+                caller.map(it -> it.statistics(nowNanos)).orElse(Map.of());
+        Set<Target> shown = new HashSet<>();
+        BiConsumer<CatalogEntry, @Nullable Reason> add =
+                (entry, reason) -> {
+                    Target target = Target.of(entry.instance());
+                    Ejection ejection =
+                            caller.flatMap(it -> it.ejection(target, nowNanos)).orElse(null);
+                    answers.put(Key.of(entry), new Answer(reason, ejection));
+                    CallStatistics seen = statistics.get(target);
+                    if (seen != null
+                            && shown.add(target)) { // a route may list an ingress several times
+                        figures.put(Key.of(entry), new Figures(entry, seen));
+                    }
+                };
+        route.entries().forEach(entry -> add.accept(entry, null));
+        route.leftOut().forEach(add);
+        route.remoteLeftOut().forEach(add);
     }
 
     /** Returns a hash of what changes with calls and with time, such as reasons and ejections. */
@@ -140,16 +157,18 @@ final class ClusterDescriber {
             hash += Objects.hash(it.service(), it.found(), it.first(), isAfterEnd);
         }
         for (Map.Entry<Key, Answer> it : answers.entrySet()) {
-            Failures ejection = it.getValue().ejection;
+            Ejection ejection = it.getValue().ejection;
             int state =
-                    Objects.hash(it.getValue().reason, ejection == null ? 0 : ejection.ejections());
+                    Objects.hash(
+                            it.getValue().reason, ejection == null ? 0 : ejection.sinceNanos());
             hash += it.getKey().hashCode() * state;
         }
-        for (InstanceFigures it : figures.values()) {
-            if (it.why() != null) {
-                long since = it.isAvoided() ? nowNanos - it.avoidedFor().toNanos() : 0;
-                hash += Objects.hash(Key.of(it.entry()), since);
-            }
+        for (Figures it : figures.values()) {
+            hash +=
+                    it.seen
+                            .outlier()
+                            .map(outlier -> Objects.hash(Key.of(it.entry), outlier.sinceNanos()))
+                            .orElse(0);
         }
         return hash;
     }
@@ -158,7 +177,7 @@ final class ClusterDescriber {
     List<FiguresDescriptor> figures() {
         return figures.values().stream()
                 .filter(it -> it.entry().site().isEmpty())
-                .map(it -> FiguresDescriptor.of(it.entry().instance().service(), it))
+                .map(it -> FiguresDescriptor.of(it.entry.instance().service(), it.entry, it.seen))
                 .toList();
     }
 
@@ -169,12 +188,14 @@ final class ClusterDescriber {
     /** Describes the failed calls to the first of a member's instances that has any. */
     @Nullable CallDescriptor calls(Member member) {
         return member.instances().stream()
-                .map(it -> new CatalogEntry(member.id(), member.status(), member.isFlapping(), it))
-                .flatMap(entry -> history.failures(entry, nowNanos).stream())
+                .flatMap(it -> Stream.ofNullable(answers.get(new Key(member.id(), it.key()))))
+                .flatMap(it -> Stream.ofNullable(it.ejection))
                 .map(
                         it ->
                                 new CallDescriptor(
-                                        it.total(), instant(it.lastNanos()), it.last().name()))
+                                        it.failures(),
+                                        instant(it.lastNanos()),
+                                        it.failure().name()))
                 .findFirst()
                 .orElse(null);
     }
@@ -287,7 +308,7 @@ final class ClusterDescriber {
                 instances,
                 figures.values().stream()
                         .filter(it -> isListedUnder(name, it.entry().instance()))
-                        .map(it -> FiguresDescriptor.of(name, it))
+                        .map(it -> FiguresDescriptor.of(name, it.entry, it.seen))
                         .toList(),
                 ends.stream().limit(MAX_ENDED).map(EndDescriptor::of).toList(),
                 similar,
@@ -356,13 +377,14 @@ final class ClusterDescriber {
         Answer answer = answers.get(new Key(node, instance.key()));
         EjectionDescriptor ejected =
                 answer == null || answer.ejection == null ? null : ejection(answer.ejection);
-        InstanceFigures seen = figures.get(new Key(node, instance.key()));
-        CallStatus state = known.with(ejected != null, seen);
+        Figures called = figures.get(new Key(node, instance.key()));
+        Outlier outlier = called == null ? null : called.seen.outlier().orElse(null);
+        CallStatus state = known.with(ejected != null, outlier != null);
         Instant since = knownSince;
         if (state == CallStatus.EJECTED && ejected != null) {
             since = ejected.since();
-        } else if (state == CallStatus.AVOIDED && seen != null) {
-            since = now.minusMillis(seen.avoidedFor().toMillis());
+        } else if (state == CallStatus.AVOIDED && outlier != null) {
+            since = instant(outlier.sinceNanos());
         }
         return new InstanceDescriptor(
                 ClientView.of(askedName, instance).id(),
@@ -382,12 +404,9 @@ final class ClusterDescriber {
                 holder);
     }
 
-    private EjectionDescriptor ejection(Failures failures) {
+    private EjectionDescriptor ejection(Ejection ejection) {
         return new EjectionDescriptor(
-                instant(failures.firstNanos()),
-                now.plusMillis(failures.ejectedFor().toMillis()),
-                failures.inRow(),
-                failures.last().name());
+                instant(ejection.sinceNanos()), ejection.failures(), ejection.failure().name());
     }
 
     private Instant instant(long nanos) {
@@ -401,5 +420,7 @@ final class ClusterDescriber {
     }
 
     /** Has no reason if the instance gets calls, and no ejection if it is not ejected. */
-    private record Answer(@Nullable Reason reason, @Nullable Failures ejection) {}
+    private record Answer(@Nullable Reason reason, @Nullable Ejection ejection) {}
+
+    private record Figures(CatalogEntry entry, CallStatistics seen) {}
 }

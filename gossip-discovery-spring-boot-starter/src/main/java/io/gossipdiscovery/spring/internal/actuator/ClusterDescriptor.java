@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.internal.actuator;
 
+import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.diagnostics.EndedInstance;
 import io.gossipdiscovery.diagnostics.Explanation;
 import io.gossipdiscovery.diagnostics.Explanation.Agreement;
@@ -16,7 +17,6 @@ import io.gossipdiscovery.routing.CallStatistics;
 import io.gossipdiscovery.routing.Route.Reason;
 import io.gossipdiscovery.spi.node.ClientView;
 import io.gossipdiscovery.spring.internal.actuator.ServiceDescriptor.EndDescriptor;
-import io.gossipdiscovery.spring.internal.monitoring.InstanceFigures;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
@@ -196,12 +196,12 @@ public record ClusterDescriptor(
      *
      * @param id of the instance
      * @param share its part of the calls to its service in about the last 10 s of calls, 0 to 1
-     * @param millis average time of a call. One without an answer counts as 10 s. Null if unknown
-     * @param running number of calls that have started in the last 10 s, and have not ended
-     * @param ended number of latest calls that {@code failed} is about, at most 50
-     * @param state whether it gets fewer calls than the other instances
-     * @param why the reason for that in words; null if the state is NORMAL
-     * @param lasting whether it has been FAILING or SLOW for at least 5 s, and not for one error
+     * @param millis average duration of its latest successful calls; null if there was none
+     * @param running number of calls that have started and have not ended
+     * @param ended number of latest calls that {@code failed} is about, at most 20
+     * @param failed how many of these have failed. A status such as 404 is no failure
+     * @param state whether it answers worse than the other instances, beyond chance
+     * @param why the evidence for that in words; null if the state is NORMAL
      */
     public record FiguresDescriptor(
             String service,
@@ -212,34 +212,40 @@ public record ClusterDescriptor(
             int running,
             int ended,
             int failed,
-            CallStatistics.State state,
-            @Nullable String why,
-            boolean lasting) {
-        static FiguresDescriptor of(String askedName, InstanceFigures figures) {
-            ClientView view = ClientView.of(askedName, figures.entry().instance());
-            CallStatistics seen = figures.seen();
+            FiguresState state,
+            @Nullable String why) {
+
+        static FiguresDescriptor of(String askedName, CatalogEntry entry, CallStatistics seen) {
+            ClientView view = ClientView.of(askedName, entry.instance());
             return new FiguresDescriptor(
                     view.service(),
                     view.id(),
-                    figures.entry().node().address().toString(),
+                    entry.node().address().toString(),
                     Math.round(seen.share() * 1000) / 1000.0,
                     seen.time().isZero() ? null : Math.max(1, seen.time().toMillis()),
                     seen.running(),
                     seen.calls(),
                     seen.failures(),
-                    figures.state(),
-                    figures.why(),
-                    figures.isLasting());
+                    seen.outlier()
+                            .map(it -> it.isSlow() ? FiguresState.SLOW : FiguresState.FAILING)
+                            .orElse(FiguresState.NORMAL),
+                    seen.outlier().map(CallStatistics.Outlier::why).orElse(null));
         }
     }
 
+    /** How the answers of an instance compare with those of its siblings. */
+    public enum FiguresState {
+        NORMAL,
+        FAILING,
+        SLOW
+    }
+
     /**
-     * A period in which this application's load balancer avoids an instance after failed calls.
+     * The time since which this application cannot connect to an instance.
      *
-     * @param until when the period ends
-     * @param failures number of failed calls since the last successful one
+     * @param failures number of connections that have failed since then, including checks
      */
-    public record EjectionDescriptor(Instant since, Instant until, int failures, String reason) {}
+    public record EjectionDescriptor(Instant since, int failures, String reason) {}
 
     /**
      * An entry of the node's event log.

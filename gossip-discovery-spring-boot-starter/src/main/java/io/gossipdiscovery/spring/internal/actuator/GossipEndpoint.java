@@ -9,7 +9,6 @@ import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.EventDescri
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.FiguresDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.InstanceDescriptor;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
-import io.gossipdiscovery.spring.internal.monitoring.AvoidedInstances;
 import io.gossipdiscovery.spring.internal.monitoring.CalledServices;
 import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
 import io.gossipdiscovery.spring.node.GossipNode;
@@ -40,7 +39,6 @@ public final class GossipEndpoint {
     private final @Nullable GossipServiceRegistry registry;
     private final ApplicationRouting routing;
     private final CalledServices called;
-    private final AvoidedInstances avoided;
 
     /**
      * Creates the actuator endpoint that reports on the given node.
@@ -52,13 +50,11 @@ public final class GossipEndpoint {
             GossipNode node,
             @Nullable GossipServiceRegistry registry,
             ApplicationRouting routing,
-            CalledServices called,
-            AvoidedInstances avoided) {
+            CalledServices called) {
         this.node = node;
         this.registry = registry;
         this.routing = routing;
         this.called = called;
-        this.avoided = avoided;
     }
 
     /** Returns the HTML page that shows the services, members and recent events of the cluster. */
@@ -214,6 +210,6 @@ public final class GossipEndpoint {
     }
 
     private ClusterDescriber describer(GossipDiscovery running) {
-        return new ClusterDescriber(running, registry, routing, called, avoided);
+        return new ClusterDescriber(running, registry, routing, called);
     }
 }

@@ -5,11 +5,10 @@ import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.ServiceName;
-import io.gossipdiscovery.routing.CallStatistics.State;
 import io.gossipdiscovery.spi.node.NodeReports;
 import io.gossipdiscovery.spring.internal.actuator.SelfDescriptor.Encryption;
+import io.gossipdiscovery.spring.internal.discovery.ServiceCaller;
 import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
-import io.gossipdiscovery.spring.internal.monitoring.AvoidedInstances;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -41,13 +40,11 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
     private static final String REJECTED = "rejected.";
 
     private final GossipNode node;
-    private final AvoidedInstances avoided;
-    private final Map<String, DiscoveryClient> called = new ConcurrentHashMap<>();
+    private final Map<String, ServiceCaller> called = new ConcurrentHashMap<>();
     private final List<SiteMeters> sites = new CopyOnWriteArrayList<>();
 
-    public GossipMeters(GossipNode node, AvoidedInstances avoided) {
+    public GossipMeters(GossipNode node) {
         this.node = node;
-        this.avoided = avoided;
     }
 
     @Override
@@ -75,15 +72,17 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
     }
 
     /** Registers the gauges of a called service. Returns the one of its callable instances. */
-    public Gauge bindCalledService(MeterRegistry registry, String service, DiscoveryClient client) {
-        called.put(service, client);
+    public Gauge bindCalledService(
+            MeterRegistry registry, ServiceCaller caller, DiscoveryClient client) {
+        String service = caller.service();
+        called.put(service, caller);
         updateSites();
-        for (State reason : List.of(State.FAILING, State.SLOW)) {
-            gauge("gossip.avoided.instances", running -> countAvoided(service, reason))
-                    .tags(SERVICE, service, "reason", text(reason))
+        for (boolean isSlow : List.of(false, true)) {
+            gauge("gossip.avoided.instances", running -> countAvoided(caller, isSlow))
+                    .tags(SERVICE, service, "reason", isSlow ? "slow" : "failing")
                     .description(
-                            "Instances that have got fewer calls from this application for at least 5"
-                                    + " seconds, by reason: failing or slow")
+                            "Instances that answer this application worse than their siblings, beyond"
+                                    + " chance, by reason: failing or slow")
                     .register(registry);
         }
         return Gauge.builder("gossip.callable.instances", client, it -> countCallable(service, it))
@@ -226,10 +225,10 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
                 .count();
     }
 
-    private long countAvoided(String service, State reason) {
-        return avoided.figures(service, System.nanoTime()).stream()
-                .filter(it -> it.state() == reason && it.isLasting())
-                .filter(it -> it.entry().site().isEmpty())
+    private static long countAvoided(ServiceCaller service, boolean isSlow) {
+        return service.caller().statistics(System.nanoTime()).values().stream()
+                .flatMap(it -> it.outlier().stream())
+                .filter(it -> it.isSlow() == isSlow)
                 .count();
     }
 

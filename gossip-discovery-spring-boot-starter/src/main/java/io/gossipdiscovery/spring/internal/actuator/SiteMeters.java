@@ -4,13 +4,10 @@ import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.spring.internal.actuator.SitesDescriptor.ImportDescriptor;
-import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
+import io.gossipdiscovery.spring.internal.discovery.ServiceCaller;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-
-import org.springframework.cloud.client.ServiceInstance;
-import org.springframework.cloud.client.discovery.DiscoveryClient;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -38,10 +35,9 @@ public final class SiteMeters {
     /**
      * Adds and removes gauges, so that they fit the present catalog.
      *
-     * @param called the services that this application has called, each with the discovery client
-     *     of its load balancer
+     * @param called the services that this application has called
      */
-    public synchronized void update(Map<String, DiscoveryClient> called) {
+    public synchronized void update(Map<String, ServiceCaller> called) {
         Catalog catalog = node.catalog();
         update(
                 bySite,
@@ -91,9 +87,9 @@ public final class SiteMeters {
         return gauges;
     }
 
-    private List<Gauge> registerService(String service, DiscoveryClient client) {
+    private List<Gauge> registerService(String service, ServiceCaller caller) {
         return List.of(
-                gauge("gossip.failover.share", catalog -> share(client.getInstances(service)))
+                gauge("gossip.failover.share", catalog -> share(caller, catalog))
                         .tag("gossip.service", service)
                         .description(
                                 "Part of this application's calls that go to other sites, from 0 to"
@@ -101,10 +97,11 @@ public final class SiteMeters {
                         .register(registry));
     }
 
-    /** Each instance in the load balancer's list gets an equal part of the calls. */
-    private static double share(List<ServiceInstance> instances) {
-        long remote = instances.stream().filter(ServiceInstances::isRemote).count();
-        return remote / (double) Math.max(1, instances.size());
+    private static double share(ServiceCaller caller, Catalog catalog) {
+        return caller.failOver(catalog, System.nanoTime()).stream()
+                .flatMap(it -> it.shares().values().stream())
+                .mapToDouble(it -> it)
+                .sum();
     }
 
     private long countImports(Site site) {

@@ -100,7 +100,7 @@ public final class ConfigServerLookUp
         }
         try {
             Catalog catalog = catalog(ConfigMapping.toReaderConfig(settings.get()));
-            return new ServiceInstances().of(service, Router.create().route(catalog, service, 0));
+            return new ServiceInstances().of(service, Router.create().route(catalog, service));
         } catch (IOException e) {
             IllegalStateException unknown =
                     new IllegalStateException(

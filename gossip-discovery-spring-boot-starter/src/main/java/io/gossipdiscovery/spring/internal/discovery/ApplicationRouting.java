@@ -1,23 +1,61 @@
 package io.gossipdiscovery.spring.internal.discovery;
 
-import io.gossipdiscovery.routing.Balancer;
-import io.gossipdiscovery.routing.CallHistory;
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.routing.Router;
 import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
 
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+
 /**
  * The routing of one application. The load balancer, the events and the actuator share it, so they
- * cannot disagree.
- *
- * @param client lists instances. It has the filters of the application
- * @param history what the load balancer has learned from its calls
- * @param router decides who gets a call. It has the filters and the history
- * @param balancer chooses among the instances of a route, and knows how they have answered
+ * cannot disagree. Thread-safe.
  */
-public record ApplicationRouting(
-        GossipDiscoveryClient client, CallHistory history, Router router, Balancer balancer) {
-    public ApplicationRouting(
-            GossipDiscoveryClient client, CallHistory history, Balancer balancer) {
-        this(client, history, client.router().withCallHistory(history), balancer);
+public final class ApplicationRouting {
+    private final GossipDiscoveryClient client;
+
+    /** One for each context that Spring Cloud LoadBalancer has created, and keeps. */
+    private final Map<String, ServiceCaller> callers =
+            new ConcurrentSkipListMap<>(String.CASE_INSENSITIVE_ORDER);
+
+    /**
+     * Creates the routing of an application that has not called any service yet.
+     *
+     * @param client lists instances. It has the filters of the application
+     */
+    public ApplicationRouting(GossipDiscoveryClient client) {
+        this.client = client;
+    }
+
+    public GossipDiscoveryClient client() {
+        return client;
+    }
+
+    /** Returns the router with the application's filters, which knows nothing about calls. */
+    public Router router() {
+        return client.router();
+    }
+
+    /** Makes the state of a load balancer visible to the actuator. */
+    public void add(ServiceCaller caller) {
+        callers.put(caller.service(), caller);
+    }
+
+    /**
+     * Returns the caller of a name in any case, or empty if the application has never called it.
+     */
+    public Optional<ServiceCaller> caller(String service) {
+        return Optional.ofNullable(callers.get(service));
+    }
+
+    /**
+     * Returns which instances of a service get this application's calls, and why the others do not.
+     */
+    public Route route(Catalog catalog, String service, long nowNanos) {
+        return caller(service)
+                .map(it -> it.route(catalog, nowNanos))
+                .orElseGet(() -> router().route(catalog, service));
     }
 }

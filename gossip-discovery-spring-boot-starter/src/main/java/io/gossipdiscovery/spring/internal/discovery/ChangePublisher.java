@@ -134,7 +134,7 @@ public final class ChangePublisher implements SmartLifecycle, AutoCloseable {
         Map<String, List<ServiceInstance>> previous = services;
         services = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         for (String name : catalog.services()) {
-            services.put(name, instances.of(name, router.route(catalog, name, 0)));
+            services.put(name, instances.of(name, router.route(catalog, name)));
         }
         TreeSet<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
         names.addAll(services.keySet());

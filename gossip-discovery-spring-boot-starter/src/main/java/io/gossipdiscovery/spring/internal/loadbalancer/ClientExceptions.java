@@ -1,35 +1,40 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
-import io.gossipdiscovery.routing.Balancer.Outcome;
 import io.gossipdiscovery.routing.ConnectionFailure;
+import io.gossipdiscovery.routing.Outcome;
 
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.util.ClassUtils;
-import org.springframework.web.client.ResourceAccessException;
 import org.springframework.web.reactive.function.client.WebClientRequestException;
 
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.net.http.HttpConnectTimeoutException;
-import java.net.http.HttpTimeoutException;
 import java.nio.channels.AsynchronousCloseException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.UnresolvedAddressException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.stream.Stream;
 
 import javax.net.ssl.SSLException;
 
 /**
- * Reads from the exception of an HTTP client how the connection to an instance failed. HTTP error
- * statuses and read timeouts do not count as connection failures.
+ * Reads from the exception of an HTTP client how a call has failed. Only types and stack frames
+ * decide, because the operating system translates its messages. Some types are compared by name,
+ * because their libraries may not be on the classpath.
  *
  * <p>No failure proves that the request was not sent: it may be about a second connection that the
  * client has opened by itself.
@@ -38,12 +43,20 @@ final class ClientExceptions {
     /** Maximum number of nested causes to look at. */
     private static final int MAX_CAUSES = 8;
 
-    /**
-     * Class names of the exceptions that HTTP clients throw when a connection closes before the
-     * response arrives. Names are used because the client libraries may not be on the classpath.
-     */
+    /** What HTTP clients throw if a connection closes before the response arrives. */
     private static final Set<String> CLOSED_WITHOUT_RESPONSE =
-            Set.of("NoHttpResponseException", "PrematureCloseException");
+            Set.of("NoHttpResponseException", "PrematureCloseException", "NativeIoException");
+
+    /** What Tomcat, Jetty, Spring MVC and Reactor Netty throw if their own client has hung up. */
+    private static final Set<String> HUNG_UP =
+            Set.of(
+                    "ClientAbortException",
+                    "EofException",
+                    "AsyncRequestNotUsableException",
+                    "AbortedException");
+
+    /** The methods of the JDK in which a socket connects. */
+    private static final Set<String> CONNECTING = Set.of("connect", "connect0", "finishConnect");
 
     private static final boolean HAS_WEB_CLIENT =
             ClassUtils.isPresent(
@@ -52,116 +65,125 @@ final class ClientExceptions {
 
     private ClientExceptions() {}
 
-    /** Returns what the balancer learns from the exception. */
-    static Outcome outcomeOf(Throwable exception, ServiceInstance called) {
-        ConnectionFailure failure = failureOf(exception, called).orElse(null);
-        if (failure != null) {
-            return switch (failure) {
-                case REFUSED, UNKNOWN_HOST, TLS -> Outcome.IGNORED; // ejection handles these
-                case TIMED_OUT -> Outcome.TIMEOUT;
-                case BROKEN -> Outcome.ERROR;
-            };
+    /** Returns how a call has ended whose exception is no failure of the connection. */
+    static Outcome outcomeOf(Throwable exception) {
+        if (hasHungUp(exception)) {
+            return Outcome.ABANDONED;
         }
-        // Each library has a class of its own, such as ReadTimeoutException.
-        Throwable cause = exception;
-        for (int i = 0; cause != null && i < MAX_CAUSES; i++) {
-            if (cause.getClass().getSimpleName().contains("Timeout")) {
-                return Outcome.TIMEOUT;
-            }
-            cause = cause.getCause();
-        }
-        return Outcome.ERROR;
+        return causes(exception).stream().anyMatch(ClientExceptions::hasStoppedWaiting)
+                ? Outcome.TIMEOUT
+                : Outcome.ERROR;
     }
 
-    /** Returns how the connection failed, or empty if the exception has another cause. */
-    static Optional<ConnectionFailure> failureOf(Throwable exception, ServiceInstance called) {
-        return isAbout(called, exception) ? failureOf(exception) : Optional.empty();
+    /**
+     * Returns how the connection to an instance failed, or empty if the exception has another
+     * cause.
+     *
+     * @param isGateway whether the request is a gateway's, whose client may wrap the exception
+     */
+    static Optional<ConnectionFailure> failureOf(
+            Throwable exception, ServiceInstance called, boolean isGateway) {
+        return isAbout(called, exception, isGateway) && !hasHungUp(exception)
+                ? failureOf(exception)
+                : Optional.empty();
     }
 
     /** Returns the same for an exception that is known to come from the connection. */
     static Optional<ConnectionFailure> failureOf(Throwable exception) {
-        Throwable cause = exception;
-        for (int i = 0; cause != null && i < MAX_CAUSES; i++) {
-            if (isLocalProblem(cause)) {
-                return Optional.empty();
-            }
-            if (isConnectTimeout(cause)) {
-                return Optional.of(ConnectionFailure.TIMED_OUT);
-            }
-            if (isSlowResponse(cause)) {
-                return Optional.empty();
-            }
-            if (isRefused(cause)) {
-                return Optional.of(ConnectionFailure.REFUSED);
-            }
-            if (cause instanceof UnknownHostException
-                    || cause instanceof UnresolvedAddressException) {
-                return Optional.of(ConnectionFailure.UNKNOWN_HOST);
-            }
-            if (isBroken(cause)) {
-                return Optional.of(ConnectionFailure.BROKEN);
-            }
-            if (cause instanceof SSLException) {
-                return Optional.of(ConnectionFailure.TLS);
-            }
-            cause = cause.getCause();
+        List<Throwable> causes = causes(exception);
+        if (causes.stream().anyMatch(ClientExceptions::isConnectTimeout)) {
+            return Optional.of(ConnectionFailure.TIMED_OUT);
         }
-        return Optional.empty();
+        if (causes.stream()
+                .anyMatch(
+                        it ->
+                                it instanceof UnknownHostException
+                                        || it instanceof UnresolvedAddressException)) {
+            return Optional.of(ConnectionFailure.UNKNOWN_HOST);
+        }
+        if (causes.stream().anyMatch(ClientExceptions::isRefused)) {
+            return Optional.of(ConnectionFailure.REFUSED);
+        }
+        if (causes.stream().anyMatch(ClientExceptions::hasStoppedWaiting)) {
+            return Optional.empty();
+        }
+        if (isBroken(causes.get(causes.size() - 1))) {
+            return Optional.of(ConnectionFailure.BROKEN);
+        }
+        return causes.stream().anyMatch(SSLException.class::isInstance)
+                ? Optional.of(ConnectionFailure.TLS)
+                : Optional.empty();
     }
 
     /**
-     * Returns false if the exception names the URL of a server other than the called instance. That
-     * happens if an interceptor fails to fetch a token, for example.
+     * Returns false if the exception comes from another client. That happens if an interceptor
+     * fails to fetch a token, for example.
      */
-    private static boolean isAbout(ServiceInstance called, Throwable exception) {
-        String host = called.getHost().toLowerCase(Locale.ROOT);
-        String address = "//" + host + ":" + called.getPort();
-        if (exception instanceof ResourceAccessException) {
-            return contains(exception, address);
-        }
+    private static boolean isAbout(ServiceInstance called, Throwable exception, boolean isGateway) {
         if (HAS_WEB_CLIENT && exception instanceof WebClientRequestException request) {
-            return request.getUri().toString().toLowerCase(Locale.ROOT).contains(address);
+            String address = "//" + called.getHost() + ":" + called.getPort();
+            return request.getUri()
+                    .toString()
+                    .toLowerCase(Locale.ROOT)
+                    .contains(address.toLowerCase(Locale.ROOT));
         }
-        return exception instanceof IOException
-                || exception instanceof UncheckedIOException
-                || exception.getCause() instanceof SSLException; // as Netty's decoder throws it
+        return isGateway
+                || exception instanceof IOException
+                || exception instanceof UncheckedIOException;
     }
 
-    /** Returns whether this machine ran out of ephemeral ports or file descriptors. */
-    private static boolean isLocalProblem(Throwable cause) {
-        return contains(cause, "assign requested address", "too many open files");
+    private static boolean hasHungUp(Throwable exception) {
+        return causes(exception).stream().anyMatch(it -> HUNG_UP.contains(name(it)));
     }
 
     private static boolean isConnectTimeout(Throwable cause) {
         return cause instanceof HttpConnectTimeoutException
-                || cause instanceof ConnectException && contains(cause, "timed out")
-                || cause instanceof SocketTimeoutException && contains(cause, "connect");
+                || name(cause).equals("ConnectTimeoutException")
+                || cause instanceof SocketTimeoutException && isFromConnecting(cause);
     }
 
-    private static boolean isSlowResponse(Throwable cause) {
-        return cause instanceof SocketTimeoutException || cause instanceof HttpTimeoutException;
-    }
-
+    /** If there is no route to the network, the JDK throws a plain {@link SocketException}. */
     private static boolean isRefused(Throwable cause) {
-        return cause instanceof ConnectException || cause instanceof NoRouteToHostException;
+        return cause instanceof ConnectException
+                || cause instanceof NoRouteToHostException
+                || cause.getClass() == SocketException.class && isFromConnecting(cause);
     }
 
-    private static boolean isBroken(Throwable cause) {
-        boolean isClosedByThisApplication = cause instanceof AsynchronousCloseException;
-        return cause instanceof EOFException
-                || cause instanceof ClosedChannelException && !isClosedByThisApplication
-                || CLOSED_WITHOUT_RESPONSE.contains(cause.getClass().getSimpleName())
-                || cause instanceof IOException
-                        && contains(
-                                cause,
-                                "connection reset",
-                                "broken pipe",
-                                "connection was aborted",
-                                "unreachable");
+    private static boolean isFromConnecting(Throwable cause) {
+        return Arrays.stream(cause.getStackTrace())
+                .takeWhile(frame -> "java.base".equals(frame.getModuleName()))
+                .filter(
+                        frame ->
+                                frame.getClassName()
+                                        .matches("java\\.net\\.Socket|sun\\.nio\\.ch\\..*"))
+                .anyMatch(frame -> CONNECTING.contains(frame.getMethodName()));
     }
 
-    private static boolean contains(Throwable cause, String... texts) {
-        String message = String.valueOf(cause.getMessage()).toLowerCase(Locale.ROOT);
-        return List.of(texts).stream().anyMatch(message::contains);
+    /** Each library has a class of its own for a timeout. A time limiter interrupts the thread. */
+    private static boolean hasStoppedWaiting(Throwable cause) {
+        return name(cause).contains("Timeout")
+                || cause instanceof InterruptedIOException
+                || cause instanceof InterruptedException
+                || cause instanceof CancellationException;
+    }
+
+    /** The JDK's channels report a reset connection or a broken pipe with a plain exception. */
+    private static boolean isBroken(Throwable root) {
+        boolean isClosedByThisApplication = root instanceof AsynchronousCloseException;
+        return root instanceof EOFException
+                || root instanceof ClosedChannelException && !isClosedByThisApplication
+                || root.getClass() == SocketException.class
+                || root.getClass() == IOException.class
+                || CLOSED_WITHOUT_RESPONSE.contains(name(root));
+    }
+
+    private static String name(Throwable cause) {
+        return cause.getClass().getSimpleName();
+    }
+
+    private static List<Throwable> causes(Throwable exception) {
+        return Stream.iterate(exception, Objects::nonNull, Throwable::getCause)
+                .limit(MAX_CAUSES)
+                .toList();
     }
 }

@@ -1,7 +1,8 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
-import io.gossipdiscovery.routing.CallHistory.Target;
+import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.routing.ConnectionFailure;
+import io.gossipdiscovery.routing.Target;
 import io.gossipdiscovery.spi.TcpProbe;
 import io.gossipdiscovery.spring.spi.CallSecurity;
 
@@ -9,13 +10,13 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ssl.SslBundles;
 
 import java.io.IOException;
+import java.net.BindException;
 import java.net.Socket;
+import java.nio.channels.SocketChannel;
 import java.security.NoSuchAlgorithmException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
@@ -31,20 +32,23 @@ import javax.net.ssl.SSLSocket;
  * client of a gateway that has aborted its upload.
  */
 public final class ConnectionCheck {
-    /** Checks that run at the same time. At the limit, the client's failure counts unchecked. */
+    /**
+     * Checks that run at the same time. Further ones wait, and there is one for each instance at
+     * most.
+     */
     private static final int MAX_CHECKS = 16;
 
     /** Time for each answer in the TLS handshake. After it, the handshake counts as failed. */
     private static final int HANDSHAKE_MILLIS = 5000;
 
     /** Needs no shutdown: a thread ends one second after its last check. */
-    private final Executor threads =
+    private final ThreadPoolExecutor threads =
             new ThreadPoolExecutor(
-                    0,
+                    MAX_CHECKS,
                     MAX_CHECKS,
                     1,
                     TimeUnit.SECONDS,
-                    new SynchronousQueue<>(),
+                    new LinkedBlockingQueue<>(),
                     ConnectionCheck::newThread);
 
     private final @Nullable SslBundles bundles;
@@ -59,6 +63,7 @@ public final class ConnectionCheck {
     public ConnectionCheck(@Nullable SslBundles bundles, @Nullable CallSecurity security) {
         this.security = security;
         this.bundles = bundles;
+        threads.allowCoreThreadTimeOut(true);
     }
 
     /**
@@ -67,21 +72,38 @@ public final class ConnectionCheck {
      * @param seen how the client failed. If it is {@code TLS}, the check includes a handshake
      * @return how the check failed, or empty if it could connect. Never completes exceptionally
      */
-    CompletableFuture<Optional<ConnectionFailure>> start(Target address, ConnectionFailure seen) {
+    CompletableFuture<Optional<ConnectionFailure>> start(
+            String service, Target address, ConnectionFailure seen) {
         try {
-            return CompletableFuture.supplyAsync(() -> check(address, seen), threads)
+            return CompletableFuture.supplyAsync(() -> check(service, address, seen), threads)
                     .exceptionally(e -> Optional.of(seen));
-        } catch (RejectedExecutionException | OutOfMemoryError noThread) {
+        } catch (OutOfMemoryError noThread) {
             return CompletableFuture.completedFuture(Optional.of(seen));
         }
     }
 
-    private Optional<ConnectionFailure> check(Target address, ConnectionFailure seen) {
-        if (seen == ConnectionFailure.TLS) {
-            return anyHandshakeSucceeds(address) ? Optional.empty() : Optional.of(seen);
-        }
+    /** If this machine has no socket or no port left for the check, the instance is not blamed. */
+    private Optional<ConnectionFailure> check(
+            String service, Target address, ConnectionFailure seen) {
         try (TcpProbe probe = connect(address)) {
-            return probe.failure().flatMap(ClientExceptions::failureOf);
+            if (probe.failure().isPresent()) {
+                IOException failure = probe.failure().get();
+                return failure instanceof BindException || !canOpenSocket()
+                        ? Optional.empty()
+                        : ClientExceptions.failureOf(failure);
+            }
+        }
+        return seen != ConnectionFailure.TLS || anyHandshakeSucceeds(service, address)
+                ? Optional.empty()
+                : Optional.of(seen);
+    }
+
+    private static boolean canOpenSocket() {
+        try {
+            SocketChannel.open().close();
+            return true;
+        } catch (IOException e) {
+            return false;
         }
     }
 
@@ -89,9 +111,10 @@ public final class ConnectionCheck {
      * Unless clients check the names of services, it is not known what they trust. Then this tries
      * each SSL bundle and the JVM's default.
      */
-    private boolean anyHandshakeSucceeds(Target address) {
+    private boolean anyHandshakeSucceeds(String service, Target address) {
         if (security != null) {
-            return handshakeSucceeds(address, security.newSslContext(address.service()));
+            return handshakeSucceeds(
+                    address, security.newSslContext(ServiceName.parse(service).service()));
         }
         if (bundles != null) {
             for (String name : bundles.getBundleNames()) {

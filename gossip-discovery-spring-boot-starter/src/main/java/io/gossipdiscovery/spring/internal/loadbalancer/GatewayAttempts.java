@@ -1,35 +1,32 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import io.gossipdiscovery.routing.ConnectionFailure;
+import io.gossipdiscovery.routing.Target;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
-import org.springframework.cloud.client.loadbalancer.CompletionContext;
-import org.springframework.cloud.client.loadbalancer.LoadBalancerLifecycle;
 import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.client.loadbalancer.RequestData;
 import org.springframework.cloud.client.loadbalancer.RequestDataContext;
-import org.springframework.cloud.client.loadbalancer.Response;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.http.HttpHeaders;
 
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * Writes the load balancer's choice into the attributes of a gateway's request. There is one for
- * each called service.
+ * Keeps the load balancer's choices in the attributes of a gateway's request. From them, a retry
+ * learns which instances to avoid.
  *
- * <p>A gateway makes its second attempt after all filters, so that each filter runs once. The load
+ * <p>Our own second attempt is made after all filters, so that each filter runs once. The load
  * balancer is one of these filters, and this is how the second attempt learns what it did.
  */
-public final class GatewayAttempts
-        implements LoadBalancerLifecycle<Object, Object, ServiceInstance> {
-    private static final String FIRST = First.class.getName();
-    private static final String REPORTED = FIRST + ".reported";
+final class GatewayAttempts {
+    private static final String ATTRIBUTE = GatewayAttempts.class.getName();
 
     /** Where the two gateways keep the URL of the instance. Their classes may be missing. */
     private static final List<String> URL_ATTRIBUTES =
@@ -37,18 +34,16 @@ public final class GatewayAttempts
                     "org.springframework.cloud.gateway.support.ServerWebExchangeUtils.gatewayRequestUrl",
                     "GatewayServerMvc.gatewayRequestUrl");
 
-    private final String service;
-    private final LoadBalancerClientFactory loadBalancers;
+    private GatewayAttempts() {}
 
-    public GatewayAttempts(String service, LoadBalancerClientFactory loadBalancers) {
-        this.service = service;
-        this.loadBalancers = loadBalancers;
-    }
+    /** The latest attempt of a request, and where all its attempts have gone. */
+    private record History(Attempt latest, List<Target> targets) {}
 
-    /** The first attempt of a request. */
-    record First(
+    /** One attempt of a gateway's request. */
+    record Attempt(
             String service,
             LoadBalancerClientFactory loadBalancers,
+            CallReporter reporter,
             Request<Object> request,
             ServiceInstance instance) {
 
@@ -59,7 +54,7 @@ public final class GatewayAttempts
         boolean mayGoElsewhere(Throwable exception, HttpHeaders headers) {
             Predicate<String> hasAddress =
                     Pattern.compile(Pattern.quote(address()) + "\\b").asPredicate();
-            return ClientExceptions.failureOf(exception, instance)
+            return ClientExceptions.failureOf(exception, instance, true)
                             .filter(failure -> failure != ConnectionFailure.BROKEN)
                             .isPresent()
                     && headers.headerSet().stream().map(Object::toString).noneMatch(hasAddress);
@@ -76,24 +71,47 @@ public final class GatewayAttempts
         ServiceInstance next(@Nullable ServiceInstance other) {
             return other == null || instance.isSecure() && !other.isSecure() ? instance : other;
         }
+    }
 
-        /** Makes {@link CallOutcomes} ignore what the load balancer reports about this request. */
-        void markAsReported() {
-            RequestData data = dataOf(request);
-            if (data != null) {
-                data.getAttributes().put(REPORTED, request);
-            }
+    /** Records an attempt, if its request is a gateway's. */
+    static void add(Attempt attempt, Target target) {
+        RequestData data = dataOf(attempt.request);
+        if (data == null || urlOf(attempt.request) == null) {
+            return;
         }
+        List<Target> targets = new ArrayList<>(tried(attempt.request));
+        targets.add(target);
+        try {
+            data.getAttributes().put(ATTRIBUTE, new History(attempt, targets));
+        } catch (UnsupportedOperationException e) {
+            // This is the request of a WebClient, which has got the attributes of the gateway's.
+        }
+    }
+
+    /**
+     * Returns where the earlier attempts of a request have gone. Empty unless it is a gateway's.
+     */
+    static List<Target> tried(Request<?> request) {
+        RequestData data = dataOf(request);
+        Map<String, Object> attributes = data == null ? null : data.getAttributes();
+        return attributes != null && attributes.get(ATTRIBUTE) instanceof History history
+                ? history.targets
+                : List.of();
+    }
+
+    /** Returns the latest attempt, or null if the route has no load balancer. */
+    static @Nullable Attempt latest(Map<String, Object> attributes) {
+        return attributes.get(ATTRIBUTE) instanceof History history ? history.latest : null;
     }
 
     /**
      * Returns the attempt that is about to be sent to the URL. Returns null if the route has no
      * load balancer, or if a filter has changed the address.
      */
-    static @Nullable First first(Map<String, Object> attributes, URI url) {
-        return attributes.get(FIRST) instanceof First first
-                        && first.address().equalsIgnoreCase(url.getRawAuthority())
-                ? first
+    static @Nullable Attempt to(URI url, Map<String, Object> attributes) {
+        Attempt latest = latest(attributes);
+        return latest != null && latest.address().equalsIgnoreCase(url.getRawAuthority())
+                ? latest
                 : null;
     }
 
@@ -112,8 +130,9 @@ public final class GatewayAttempts
     }
 
     /** Returns the URL that a gateway calls, or null if the request is not a gateway's. */
-    static @Nullable URI urlOf(RequestData data) {
-        Map<String, Object> attributes = data.getAttributes();
+    static @Nullable URI urlOf(Request<?> request) {
+        RequestData data = dataOf(request);
+        Map<String, Object> attributes = data == null ? null : data.getAttributes();
         for (String name : URL_ATTRIBUTES) {
             if (attributes != null && attributes.get(name) instanceof URI url) {
                 return url;
@@ -122,34 +141,9 @@ public final class GatewayAttempts
         return null;
     }
 
-    static boolean isReported(Request<Object> request) {
-        RequestData data = dataOf(request);
-        return data != null && urlOf(data) != null && data.getAttributes().get(REPORTED) == request;
-    }
-
-    static @Nullable RequestData dataOf(@Nullable Request<Object> request) {
+    static @Nullable RequestData dataOf(@Nullable Request<?> request) {
         return request != null && request.getContext() instanceof RequestDataContext context
                 ? context.getClientRequest()
                 : null;
     }
-
-    @Override
-    public void onStartRequest(Request<Object> request, Response<ServiceInstance> chosen) {
-        RequestData data = dataOf(request);
-        ServiceInstance instance = chosen.getServer();
-        if (data == null || instance == null || urlOf(data) == null) {
-            return;
-        }
-        try {
-            data.getAttributes().put(FIRST, new First(service, loadBalancers, request, instance));
-        } catch (UnsupportedOperationException e) {
-            // This is the request of a WebClient, which has got the attributes of the gateway's.
-        }
-    }
-
-    @Override
-    public void onStart(Request<Object> request) {}
-
-    @Override
-    public void onComplete(CompletionContext<Object, ServiceInstance, Object> outcome) {}
 }

@@ -1,14 +1,17 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
-import io.gossipdiscovery.model.Subscription;
+import io.gossipdiscovery.routing.Target;
+
+import org.jspecify.annotations.Nullable;
 
 import reactor.core.publisher.Mono;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /**
  * Sends a safe request once more if the client could not connect. Thread-safe.
@@ -21,7 +24,10 @@ public final class Resender {
     /** Methods that change nothing (RFC 9110, section 9.2.1). */
     private static final Set<String> SAFE_METHODS = Set.of("GET", "HEAD", "OPTIONS");
 
-    private final Map<Throwable, Supplier<Subscription>> failedConnections =
+    /** Where the first attempt has failed, while this thread makes the second one. */
+    private static final ThreadLocal<Target> FAILED = new ThreadLocal<>();
+
+    private final Map<Throwable, Target> failedConnections =
             Collections.synchronizedMap(new WeakHashMap<>());
 
     /** An attempt to send a request and receive the response. */
@@ -34,13 +40,15 @@ public final class Resender {
     }
 
     /**
-     * Marks the exception of an attempt that could not connect.
-     *
-     * @param avoid keeps the second attempt away from the failed instance, until its result is
-     *     closed
+     * Returns what the load balancer should avoid, or null if this thread makes no second attempt.
      */
-    void addFailedConnection(Throwable failure, Supplier<Subscription> avoid) {
-        failedConnections.put(failure, avoid);
+    static @Nullable Target failedTarget() {
+        return FAILED.get();
+    }
+
+    /** Marks the exception of an attempt that could not connect. */
+    void addFailedConnection(Throwable failure, Target target) {
+        failedConnections.put(failure, target);
     }
 
     /**
@@ -52,34 +60,36 @@ public final class Resender {
      */
     <T, E extends Exception> T send(boolean mayRepeat, Attempt<T, E> first, Attempt<T, E> second)
             throws E {
-        Supplier<Subscription> avoid;
+        Target failed;
         try {
             return first.run();
         } catch (Exception e) {
-            avoid = failedConnections.remove(e);
-            if (avoid == null || !mayRepeat) {
+            failed = failedConnections.remove(e);
+            if (failed == null || !mayRepeat) {
                 throw e;
             }
         }
-        Subscription avoided = avoid.get();
+        FAILED.set(failed);
         try {
             return send(false, second, second);
         } finally {
-            avoided.close();
+            FAILED.remove();
         }
     }
 
-    /** Does the same for an attempt that starts with each subscription. */
-    <T> Mono<T> send(boolean mayRepeat, Mono<T> attempt) {
-        return attempt.onErrorResume(
-                e -> {
-                    Supplier<Subscription> avoid = failedConnections.remove(e);
-                    return avoid == null || !mayRepeat
-                            ? Mono.error(e)
-                            : Mono.using(
-                                    avoid::get,
-                                    avoided -> send(false, attempt),
-                                    Subscription::close);
-                });
+    /**
+     * Does the same for a reactive client.
+     *
+     * @param attempt makes an attempt that avoids the given instances
+     */
+    <T> Mono<T> send(boolean mayRepeat, Function<List<Target>, Mono<T>> attempt) {
+        return attempt.apply(List.of())
+                .onErrorResume(
+                        e -> {
+                            Target failed = failedConnections.remove(e);
+                            return failed == null || !mayRepeat
+                                    ? Mono.error(e)
+                                    : send(false, none -> attempt.apply(List.of(failed)));
+                        });
     }
 }

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
-import io.gossipdiscovery.model.Subscription;
-import io.gossipdiscovery.spring.internal.loadbalancer.GatewayAttempts.First;
+import io.gossipdiscovery.spring.internal.loadbalancer.GatewayAttempts.Attempt;
 
 import jakarta.servlet.ServletInputStream;
 import jakarta.servlet.ServletRequest;
@@ -26,11 +25,9 @@ import java.net.URI;
  */
 public final class ResendingMvcGateway implements ProxyExchange {
     private final ProxyExchange sender;
-    private final CallOutcomes outcomes;
 
-    public ResendingMvcGateway(ProxyExchange sender, CallOutcomes outcomes) {
+    public ResendingMvcGateway(ProxyExchange sender) {
         this.sender = sender;
-        this.outcomes = outcomes;
     }
 
     @Override
@@ -41,21 +38,19 @@ public final class ResendingMvcGateway implements ProxyExchange {
                 || mayHaveBody(request.getServerRequest().servletRequest())) {
             return sender.exchange(request);
         }
-        First first = GatewayAttempts.first(request.getServerRequest().attributes(), url);
+        Attempt first = GatewayAttempts.to(url, request.getServerRequest().attributes());
         try {
             return sender.exchange(request);
         } catch (RuntimeException e) {
             if (first == null || !first.mayGoElsewhere(e, request.getHeaders())) {
                 throw e;
             }
-            // The load balancer's filter would give the first instance the outcome of the second.
-            first.markAsReported();
-            outcomes.failed(first.instance(), first.request(), e);
+            first.reporter().failed(first.request(), e);
         }
         return resend(request, url, first);
     }
 
-    private ServerResponse resend(Request request, URI firstUrl, First first) {
+    private ServerResponse resend(Request request, URI firstUrl, Attempt first) {
         ServiceInstance next = first.next(chooseAgain(first));
         URI url = GatewayAttempts.urlAt(next, firstUrl);
         MvcUtils.setRequestUrl(request.getServerRequest(), url);
@@ -63,28 +58,17 @@ public final class ResendingMvcGateway implements ProxyExchange {
                 sender.request(request.getServerRequest())
                         .method(request.getMethod())
                         .uri(url)
-                        .headers(request.getHeaders());
+                        .headers(FailoverHeader.addTo(request.getHeaders(), next));
         request.getResponseConsumers().forEach(second::responseConsumer);
-        outcomes.onStartRequest(first.request(), new DefaultResponse(next));
-        try {
-            ServerResponse response = sender.exchange(second.build());
-            outcomes.answered(next, first.request(), response);
-            return response;
-        } catch (RuntimeException e) {
-            outcomes.failed(next, first.request(), e);
-            throw e;
-        }
+        // The load balancer's filter reports the end of the request, which is that of this attempt.
+        first.reporter().onStartRequest(first.request(), new DefaultResponse(next));
+        return sender.exchange(second.build());
     }
 
-    private @Nullable ServiceInstance chooseAgain(First first) {
+    private static @Nullable ServiceInstance chooseAgain(Attempt first) {
         LoadBalancerClient balancer =
                 first.loadBalancers().getInstance(first.service(), LoadBalancerClient.class);
-        Subscription avoided = outcomes.avoidInSecondAttempt(first.instance());
-        try {
-            return balancer == null ? null : balancer.choose(first.service(), first.request());
-        } finally {
-            avoided.close();
-        }
+        return balancer == null ? null : balancer.choose(first.service(), first.request());
     }
 
     /** A body is a stream, of which the first attempt may use up a part. */

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
+import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.reactive.LoadBalancerClientRequestTransformer;
 import org.springframework.cloud.client.loadbalancer.reactive.ReactiveLoadBalancer;
@@ -13,23 +14,34 @@ import reactor.core.publisher.Mono;
 
 import java.util.List;
 
-/** Gives {@code WebClient} the second attempt of the {@link Resender}. */
+/**
+ * Gives {@code WebClient} the second attempt of the {@link Resender}, and reports cancellations.
+ */
 public final class ResendingWebClientFilter extends ReactorLoadBalancerExchangeFilterFunction {
-    private final Resender resender;
+    private final @Nullable Resender resender;
 
+    /**
+     * Creates the filter for all load-balanced clients of an application.
+     *
+     * @param resender null if no request is sent again
+     */
     public ResendingWebClientFilter(
             ReactiveLoadBalancer.Factory<ServiceInstance> loadBalancers,
             List<LoadBalancerClientRequestTransformer> transformers,
-            Resender resender) {
+            @Nullable Resender resender) {
         super(loadBalancers, transformers);
         this.resender = resender;
     }
 
     @Override
     public Mono<ClientResponse> filter(ClientRequest request, ExchangeFunction next) {
+        if (resender == null) {
+            return WebClientAttempt.of(List.of(), () -> super.filter(request, next));
+        }
         // A body may be a stream that can be read only once.
         boolean mayRepeat =
                 Resender.isSafe(request.method().name()) && request.body() == BodyInserters.empty();
-        return resender.send(mayRepeat, Mono.defer(() -> super.filter(request, next)));
+        return resender.send(
+                mayRepeat, tried -> WebClientAttempt.of(tried, () -> super.filter(request, next)));
     }
 }

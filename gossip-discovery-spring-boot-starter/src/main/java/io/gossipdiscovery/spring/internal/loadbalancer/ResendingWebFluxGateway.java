@@ -3,8 +3,8 @@ package io.gossipdiscovery.spring.internal.loadbalancer;
 import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.GATEWAY_LOADBALANCER_RESPONSE_ATTR;
 import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.GATEWAY_REQUEST_URL_ATTR;
 
-import io.gossipdiscovery.model.Subscription;
-import io.gossipdiscovery.spring.internal.loadbalancer.GatewayAttempts.First;
+import io.gossipdiscovery.spring.internal.loadbalancer.GatewayAttempts.Attempt;
+import io.micrometer.observation.Observation;
 
 import org.aopalliance.intercept.MethodInterceptor;
 import org.springframework.aop.framework.AopProxyUtils;
@@ -78,7 +78,7 @@ public final class ResendingWebFluxGateway implements BeanPostProcessor {
     private static Mono<Void> send(
             GlobalFilter sender, ServerWebExchange exchange, GatewayFilterChain chain) {
         URI url = exchange.getRequiredAttribute(GATEWAY_REQUEST_URL_ATTR);
-        First first = GatewayAttempts.first(exchange.getAttributes(), url);
+        Attempt first = GatewayAttempts.to(url, exchange.getAttributes());
         if (first == null) {
             return sender.filter(exchange, chain);
         }
@@ -87,7 +87,7 @@ public final class ResendingWebFluxGateway implements BeanPostProcessor {
                 .onErrorResume(
                         e -> request.mayRepeat() && first.mayGoElsewhere(e, request.getHeaders()),
                         e ->
-                                chooseAgain(first, e)
+                                chooseAgain(first, e, exchange)
                                         .flatMap(
                                                 next ->
                                                         sender.filter(
@@ -98,7 +98,14 @@ public final class ResendingWebFluxGateway implements BeanPostProcessor {
 
     /** Reports the end of the first attempt and the start of the second, as the gateway would. */
     @SuppressWarnings({"rawtypes", "unchecked"})
-    private static Mono<ServiceInstance> chooseAgain(First first, Throwable failure) {
+    private static Mono<ServiceInstance> chooseAgain(
+            Attempt first, Throwable failure, ServerWebExchange exchange) {
+        // The second attempt starts an observation of its own, and the gateway stops only the last
+        // one.
+        if (exchange.getAttributes().remove(ServerWebExchangeUtils.GATEWAY_OBSERVATION_ATTR)
+                instanceof Observation observation) {
+            observation.error(failure).stop();
+        }
         Set<LoadBalancerLifecycle> listeners =
                 LoadBalancerLifecycleValidator.getSupportedLifecycleProcessors(
                         first.loadBalancers()
@@ -113,15 +120,9 @@ public final class ResendingWebFluxGateway implements BeanPostProcessor {
                                 new CompletionContext<>(
                                         Status.FAILED, failure, first.request(), failed)));
         listeners.forEach(it -> it.onStart(first.request()));
-        CallOutcomes outcomes =
-                Objects.requireNonNull(
-                        first.loadBalancers().getInstance(first.service(), CallOutcomes.class));
         ReactiveLoadBalancer<ServiceInstance> balancer =
                 Objects.requireNonNull(first.loadBalancers().getInstance(first.service()));
-        return Mono.using(
-                        () -> outcomes.avoidInSecondAttempt(first.instance()),
-                        avoided -> Mono.from(balancer.choose(first.request())),
-                        Subscription::close)
+        return Mono.from(balancer.choose(first.request()))
                 .map(chosen -> first.next(chosen.getServer()))
                 .defaultIfEmpty(first.instance())
                 .doOnNext(
@@ -135,7 +136,7 @@ public final class ResendingWebFluxGateway implements BeanPostProcessor {
 
     /** Replaces what the gateway's own filters have written about the first instance. */
     private static ServerWebExchange moveTo(
-            ServiceInstance next, First first, ServerWebExchange exchange) {
+            ServiceInstance next, Attempt first, ServerWebExchange exchange) {
         ServerWebExchangeUtils.reset(exchange);
         URI url = exchange.getRequiredAttribute(GATEWAY_REQUEST_URL_ATTR);
         exchange.getAttributes().put(GATEWAY_REQUEST_URL_ATTR, GatewayAttempts.urlAt(next, url));

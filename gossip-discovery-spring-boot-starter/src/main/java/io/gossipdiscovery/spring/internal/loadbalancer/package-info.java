@@ -1,14 +1,17 @@
 /**
- * Keeps Spring Cloud LoadBalancer from choosing dead, stopping or failing instances.
+ * Connects Spring Cloud LoadBalancer to the core's {@link io.gossipdiscovery.routing.Caller}, which
+ * makes all decisions.
  *
  * <ul>
- *   <li>Dead and stopping instances: the discovery client does not return them, and {@code
- *       LoadBalancerDefaults} turns off the cache, which could still return them.
- *   <li>Failing instances: {@code CallOutcomes} receives the result of each call, {@code
- *       ConnectionCheck} confirms a failure, {@code CallHistory} remembers it, and {@code
- *       CallableInstances} leaves these instances out.
+ *   <li>{@code InstanceLookup} is the discovery client at the start of the application's suppliers.
+ *       {@code GossipLoadBalancer} lets those apply their rules, and asks the caller to choose
+ *       among what they leave.
+ *   <li>{@code CallReporter} tells the caller about the start and the end of each call. It runs the
+ *       checks that the caller asks for with {@code ConnectionCheck}, and gives its events to
+ *       {@code CallLog}.
  *   <li>Safe requests that could not connect go to another instance. The {@code Resending} classes
- *       do that: for clients with {@code Resender}, for gateways with {@code GatewayAttempts}.
+ *       do that: for clients with {@code Resender}, and for gateways with {@code GatewayAttempts}.
+ *   <li>{@code FailoverHeader} keeps calls from circling between sites.
  * </ul>
  */
 @NullMarked

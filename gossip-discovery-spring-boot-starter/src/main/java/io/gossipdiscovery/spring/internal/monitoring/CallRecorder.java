@@ -1,8 +1,8 @@
 package io.gossipdiscovery.spring.internal.monitoring;
 
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
-import io.gossipdiscovery.spring.internal.discovery.CallTargets;
 import io.gossipdiscovery.spring.internal.monitoring.CalledServices.Found;
+import io.gossipdiscovery.spring.spi.CallSecurity;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
@@ -17,10 +17,10 @@ import java.time.Instant;
 public final class CallRecorder implements LoadBalancerLifecycle<Object, Object, ServiceInstance> {
     private final String service;
     private final CalledServices called;
-    private final CallTargets targets;
+    private final @Nullable CallSecurity security;
 
-    public CallRecorder(String service, CalledServices called, CallTargets targets) {
-        this.targets = targets;
+    public CallRecorder(String service, CalledServices called, @Nullable CallSecurity security) {
+        this.security = security;
         this.service = service;
         this.called = called;
     }
@@ -33,7 +33,9 @@ public final class CallRecorder implements LoadBalancerLifecycle<Object, Object,
             Request<Object> request, @Nullable Response<ServiceInstance> chosen) {
         ServiceInstance instance = chosen == null ? null : chosen.getServer();
         if (instance != null) {
-            boolean isOurs = targets.unwrap(instance) instanceof GossipServiceInstance;
+            boolean isOurs =
+                    (security == null ? instance : security.unwrap(instance))
+                            instanceof GossipServiceInstance;
             called.add(service, isOurs ? Found.BY_GOSSIP : Found.IN_OTHER_REGISTRY, Instant.now());
         }
     }

@@ -52,8 +52,7 @@ public final class ConfigMapping {
         requireNotNegative(PREFIX + ".shutdown.grace", properties.shutdown().grace());
         requireNotNegative(
                 PREFIX + ".load-balancer.ejection-time", properties.loadBalancer().ejectionTime());
-        requireNotNegative(
-                PREFIX + ".load-balancer.warm-up", properties.loadBalancer().warmUpTime(true));
+
         requireUsable(properties.registration());
         GossipConfig preset =
                 preset(properties.preset(), BindMapping.bound(properties).isLoopback());

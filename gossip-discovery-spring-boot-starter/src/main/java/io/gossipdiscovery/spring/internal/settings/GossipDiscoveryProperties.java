@@ -215,37 +215,27 @@ public record GossipDiscoveryProperties(
     /**
      * Which instances Spring Cloud LoadBalancer may choose.
      *
-     * @param ejectionTime How long the load balancer ignores an instance after a call could not
-     *     connect to it. Each further failure doubles the time, up to 1 minute. A longer time stays
-     *     as it is. 0 turns this off.
+     * @param ejectionTime Longest time for which the load balancer ignores an instance to which it
+     *     cannot connect. The instance returns earlier as soon as a check connects. 0 turns this
+     *     off.
      * @param resend Whether a GET, HEAD or OPTIONS request is sent to another instance, once, if
      *     the client could not connect.
-     * @param choice How an instance is chosen. 'adaptive' prefers instances with few running calls,
-     *     few errors and quick answers. 'round-robin' takes turns. A balancer that the application
-     *     defines is used in both cases.
-     * @param warmUp Time until a new instance gets its full share of the calls. 0 turns this off.
-     *     Default is 60 s, or 0 if the node listens on loopback.
+     * @param choice How an instance is chosen within a priority. 'adaptive' is round robin in which
+     *     a failing or overloaded instance hands its turn to a better one. 'round-robin' never does
+     *     that. A balancer that the application defines is used in both cases.
      */
     public record LoadBalancer(
-            @DefaultValue("5s") Duration ejectionTime,
+            @DefaultValue("5m") Duration ejectionTime,
             @DefaultValue("true") boolean resend,
-            @DefaultValue("adaptive") Choice choice,
-            @Nullable Duration warmUp) {
-
-        /** Returns the length of the warm-up. On one machine, people expect turns at once. */
-        public Duration warmUpTime(boolean isLoopback) {
-            if (warmUp != null) {
-                return warmUp;
-            }
-            return isLoopback ? Duration.ZERO : Duration.ofMinutes(1);
-        }
-    }
+            @DefaultValue("adaptive") Choice choice) {}
 
     /** How the load balancer chooses among the instances that may get a call. */
     public enum Choice {
-        /** By running calls, errors and the time of answers. */
+        /**
+         * Round robin, in which a failing or overloaded instance hands its turn to a better one.
+         */
         ADAPTIVE,
-        /** In turn, as Spring Cloud LoadBalancer does by itself. */
+        /** Strict round robin, as in Spring Cloud LoadBalancer. */
         ROUND_ROBIN
     }
 
@@ -287,9 +277,9 @@ public record GossipDiscoveryProperties(
      * @param isolationTimeout If no member replies, a node assumes that its own network has failed.
      *     It then declares no member dead for up to this long. Lost instances stay a last resort
      *     for as long. Default is 5 min.
-     * @param flapLimit Number of comebacks, each within a minute of the previous one, after which
-     *     callers avoid a member. A comeback is a return after being declared dead, or a restart
-     *     without leaving the cluster. 0 turns this off. Default is 3.
+     * @param flapLimit Number of comebacks, with less than a minute of running between them, after
+     *     which callers avoid a member. A comeback is a return after a pause or after being
+     *     declared dead, or a restart without leaving the cluster. 0 turns this off. Default is 3.
      */
     public record Suspicion(
             @Nullable Duration minimum,

@@ -8,7 +8,7 @@ import com.jayway.jsonpath.JsonPath;
 
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.spring.Applications;
-import io.gossipdiscovery.spring.internal.loadbalancer.CallOutcomes;
+import io.gossipdiscovery.spring.internal.loadbalancer.CallReporter;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.jspecify.annotations.Nullable;
@@ -24,8 +24,10 @@ import org.springframework.cloud.client.loadbalancer.CompletionContext;
 import org.springframework.cloud.client.loadbalancer.CompletionContext.Status;
 import org.springframework.cloud.client.loadbalancer.DefaultRequest;
 import org.springframework.cloud.client.loadbalancer.DefaultResponse;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.cloud.client.loadbalancer.RequestData;
 import org.springframework.cloud.client.loadbalancer.RequestDataContext;
+import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpStatusCode;
@@ -205,8 +207,7 @@ class ActuatorTest {
     @Test
     void theEndpointExplainsWhyAnInstanceIsEjected() {
         ServiceInstance called = shop.getBean(DiscoveryClient.class).getInstances("stock").get(0);
-        CallOutcomes outcomes = shop.getBean(CallOutcomes.class);
-        outcomes.onComplete(outcome(Status.FAILED, new SSLException("stock has no TLS"), called));
+        call(called, new SSLException("stock has no TLS"));
 
         await().atMost(LIMIT).until(() -> get(shop, "gossip").contains("\"kind\":\"EJECTED\""));
         String json = get(shop, "gossip");
@@ -214,8 +215,8 @@ class ActuatorTest {
                 .containsEntry("state", "EJECTED")
                 .containsEntry("callable", true) // because there is no other one
                 .extractingByKey("ejection", MAP)
-                .containsOnlyKeys("since", "until", "failures", "reason")
-                .containsEntry("failures", 1)
+                .containsOnlyKeys("since", "failures", "reason")
+                .containsEntry("failures", 2) // the call and its check
                 .containsEntry("reason", "TLS");
         assertThat(JsonPath.<List<String>>read(json, "$.events[?(@.kind == 'EJECTED')].reason"))
                 .containsExactly("TLS");
@@ -223,21 +224,28 @@ class ActuatorTest {
                         JsonPath.<Map<String, Object>>read(
                                 get(shop, "gossip/" + called.getInstanceId()), "$.calls"))
                 .containsOnlyKeys("failed", "last", "reason")
-                .containsEntry("failed", 1);
+                .containsEntry("failed", 2);
 
-        outcomes.onComplete(outcome(Status.SUCCESS, null, called));
+        call(called, null);
         assertThat(JsonPath.<String>read(get(shop, "gossip"), "$.services.stock[0].state"))
                 .isEqualTo("UP");
     }
 
-    private static CompletionContext<Object, ServiceInstance, Object> outcome(
-            Status status, @Nullable Throwable exception, ServiceInstance called) {
-        var call = new RequestData(new MockClientHttpRequest(HttpMethod.GET, "https://stock/"));
-        return new CompletionContext<>(
-                status,
-                exception,
-                new DefaultRequest<>(new RequestDataContext(call)),
-                new DefaultResponse(called));
+    /** Tells the load balancer's listener about a call with TLS, as a client would. */
+    private void call(ServiceInstance called, @Nullable Throwable exception) {
+        shop.getBean(LoadBalancerClient.class).choose("stock");
+        CallReporter reporter =
+                shop.getBean(LoadBalancerClientFactory.class)
+                        .getInstance("stock", CallReporter.class);
+        var data = new RequestData(new MockClientHttpRequest(HttpMethod.GET, "https://stock/"));
+        var request = new DefaultRequest<Object>(new RequestDataContext(data));
+        reporter.onStartRequest(request, new DefaultResponse(called));
+        reporter.onComplete(
+                new CompletionContext<>(
+                        exception == null ? Status.SUCCESS : Status.FAILED,
+                        exception,
+                        request,
+                        new DefaultResponse(called)));
     }
 
     @Test

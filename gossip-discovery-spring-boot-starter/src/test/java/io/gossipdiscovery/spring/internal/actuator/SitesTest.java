@@ -2,6 +2,7 @@ package io.gossipdiscovery.spring.internal.actuator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
 import static org.awaitility.Awaitility.await;
 
 import com.jayway.jsonpath.JsonPath;
@@ -194,7 +195,11 @@ class SitesTest {
 
     /** The application itself answers the calls to all instances. */
     private Instance instance(String service, int number, String key, String value) {
-        return Instance.of(service, "orders-" + number, "127.0.0.1", Applications.port(shop))
+        return Instance.of(
+                        service,
+                        "orders-" + number,
+                        (value.equals("b") ? "127.0.1." : "127.0.0.") + number,
+                        Applications.port(shop))
                 .withMetadata(Map.of(key, value));
     }
 
@@ -226,7 +231,9 @@ class SitesTest {
                 .pollDelay(Duration.ZERO)
                 .ignoreExceptions() // until the meter exists
                 .untilAsserted(
-                        () -> assertThat(MetersTest.read(shop, metric, label)).isEqualTo(expected));
+                        () ->
+                                assertThat(MetersTest.read(shop, metric, label))
+                                        .isCloseTo(expected, within(1e-9)));
     }
 
     private String get(String path) {

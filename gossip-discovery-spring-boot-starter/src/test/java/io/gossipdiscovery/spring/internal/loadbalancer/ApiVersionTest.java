@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.net.httpserver.HttpServer;
+
+import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.Applications;
+import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -20,7 +24,12 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.web.client.ApiVersionInserter;
 import org.springframework.web.client.RestClient;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.time.Duration;
+import java.util.Map;
 
 /** Callers that ask for a version of an API get an instance that serves it. */
 @Tag("slow")
@@ -57,6 +66,58 @@ class ApiVersionTest {
             assertThat(call(caller, "2.0")).isEqualTo(two);
         }
         assertThatThrownBy(() -> call(caller, "3.0")).hasMessageContaining("shop");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false", "false, false", "false, true"})
+    void theOnlyInstanceOfAVersionIsCalledAsSoonAsItAcceptsConnections(
+            boolean reactive, boolean fallsBack) throws IOException {
+        start("1.0");
+        ConfigurableApplicationContext caller =
+                applications.start(
+                        "caller",
+                        new Class<?>[] {Caller.class},
+                        "spring.cloud.loadbalancer.configurations=api-version",
+                        "spring.cloud.loadbalancer.api-version.header=" + HEADER,
+                        "spring.cloud.loadbalancer.api-version.fallback-to-available-instances="
+                                + fallsBack,
+                        "spring.cloud.discovery.reactive.enabled=" + reactive);
+        InetSocketAddress address;
+        try (Socket refusing = new Socket()) {
+            refusing.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            address = (InetSocketAddress) refusing.getLocalSocketAddress();
+            caller.getBean(GossipNode.class)
+                    .discovery()
+                    .register(
+                            Instance.of("shop", "two", "127.0.0.1", address.getPort())
+                                    .withMetadata(Map.of(KEY, "2.0")));
+            await().atMost(LIMIT)
+                    .until(
+                            () ->
+                                    answers(caller, "1.0")
+                                            && caller.getBean(DiscoveryClient.class)
+                                                            .getInstances("shop")
+                                                            .size()
+                                                    == 2);
+            for (int i = 0; i < 10; i++) {
+                assertThatThrownBy(() -> call(caller, "2.0"))
+                        .hasRootCauseInstanceOf(IOException.class);
+            }
+        }
+        HttpServer two = HttpServer.create(address, 0);
+        two.createContext(
+                "/",
+                exchange -> {
+                    exchange.sendResponseHeaders(200, 1);
+                    exchange.getResponseBody().write('2');
+                    exchange.close();
+                });
+        two.start();
+        try {
+            assertThat(call(caller, "2.0")).isEqualTo(2);
+        } finally {
+            two.stop(0);
+        }
     }
 
     private int start(String version) {

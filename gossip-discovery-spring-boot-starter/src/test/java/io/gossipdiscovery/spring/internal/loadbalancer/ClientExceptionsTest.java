@@ -11,8 +11,12 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.routing.ConnectionFailure;
+import io.gossipdiscovery.routing.Outcome;
+import io.gossipdiscovery.spi.TcpProbe;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
+import io.netty.channel.ConnectTimeoutException;
 
+import org.apache.catalina.connector.ClientAbortException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -52,7 +56,7 @@ class ClientExceptionsTest {
     @ParameterizedTest
     @MethodSource
     void theseAreConnectionFailures(Throwable exception, ConnectionFailure failure) {
-        assertThat(ClientExceptions.failureOf(exception, CALLED)).contains(failure);
+        assertThat(ClientExceptions.failureOf(exception, CALLED, false)).contains(failure);
     }
 
     @Test
@@ -62,49 +66,75 @@ class ClientExceptionsTest {
         ConnectException refused = new ConnectException("Connection refused");
         assertThat(
                         ClientExceptions.failureOf(
-                                blocking("http://Cart-Host:8080/port", refused), called))
-                .contains(REFUSED);
-        assertThat(
-                        ClientExceptions.failureOf(
-                                webClient("http://cart-host:8080/port", refused), called))
+                                webClient("http://cart-host:8080/port", refused), called, false))
                 .contains(REFUSED);
     }
 
+    /** The messages are those of a German or a Chinese system, or missing. */
     static Stream<Arguments> theseAreConnectionFailures() {
-        ConnectException refused = new ConnectException("Connection refused");
+        ConnectException refused = new ConnectException("Verbindungsaufbau abgelehnt");
         return Stream.of(
                 arguments(refused, REFUSED),
                 arguments(new ConnectException(), REFUSED),
-                arguments(new IOException("Connection refused", refused), REFUSED),
-                arguments(new NoRouteToHostException("No route to host"), REFUSED),
-                arguments(new SocketException("Network is unreachable"), BROKEN),
-                arguments(new SocketTimeoutException("Connect timed out"), TIMED_OUT),
-                arguments(
-                        new SocketTimeoutException(
-                                "Connect to http://127.0.0.1:8080 failed: Connect timed out"),
-                        TIMED_OUT),
-                arguments(new HttpConnectTimeoutException("HTTP connect timed out"), TIMED_OUT),
-                arguments(new ConnectException("Connection timed out"), TIMED_OUT),
+                arguments(new IOException(refused), REFUSED),
+                arguments(new NoRouteToHostException("没有到主机的路由"), REFUSED),
+                arguments(whileConnecting(new SocketException("网络不可达")), REFUSED),
+                arguments(whileConnecting(new SocketTimeoutException()), TIMED_OUT),
+                arguments(new HttpConnectTimeoutException(""), TIMED_OUT),
+                arguments(new ConnectTimeoutException(), TIMED_OUT),
                 arguments(webClient("http://127.0.0.1:8080/port", refused), REFUSED),
-                arguments(blocking("http://127.0.0.1:8080/port", refused), REFUSED),
-                arguments(new SocketException("Connection reset"), BROKEN),
-                arguments(new IOException("Connection reset by peer"), BROKEN),
-                arguments(new SocketException("Broken pipe"), BROKEN),
-                arguments(
-                        new IOException(
-                                "HTTP/1.1 header parser received no bytes", new EOFException()),
-                        BROKEN),
+                arguments(new SocketException("Datenübergabe unterbrochen (broken pipe)"), BROKEN),
+                arguments(new IOException("连接被对方重设"), BROKEN),
+                arguments(new IOException(new EOFException()), BROKEN),
                 arguments(new UnknownHostException("cart"), UNKNOWN_HOST),
                 arguments(new SSLHandshakeException("No name matches"), TLS),
-                arguments(new SSLException("Connection reset"), BROKEN),
+                arguments(new SSLException(new SocketException()), BROKEN),
                 arguments(new ClosedChannelException(), BROKEN),
                 arguments(new PrematureCloseException(), BROKEN));
+    }
+
+    @Test
+    void aGatewayWrapsTheExceptionOfItsClient() {
+        Throwable wrapped = blocking("http://127.0.0.1:8080/port", new ConnectException());
+
+        assertThat(ClientExceptions.failureOf(wrapped, CALLED, true)).contains(REFUSED);
+    }
+
+    @Test
+    void aTimeoutOrAnInterruptionIsATimeout() {
+        assertThat(
+                        Stream.of(
+                                new SocketTimeoutException(),
+                                new IOException(new InterruptedException()),
+                                new TimeoutException()))
+                .map(ClientExceptions::outcomeOf)
+                .containsOnly(Outcome.TIMEOUT);
+    }
+
+    @Test
+    void aClientOfTheGatewayThatHangsUpIsNotTheFaultOfTheInstance() {
+        Throwable aborted =
+                blocking(
+                        "http://127.0.0.1:8080/port", new ClientAbortException(new EOFException()));
+
+        assertThat(ClientExceptions.failureOf(aborted, CALLED, true)).isEmpty();
+        assertThat(ClientExceptions.outcomeOf(aborted)).isEqualTo(Outcome.ABANDONED);
+    }
+
+    /** Gives an exception the stack of a real attempt to connect. */
+    private static IOException whileConnecting(IOException exception) {
+        exception.setStackTrace(
+                new TcpProbe("127.0.0.1", 1, TcpProbe.USUAL_TIMEOUT)
+                        .failure()
+                        .orElseThrow()
+                        .getStackTrace());
+        return exception;
     }
 
     @ParameterizedTest
     @MethodSource
     void theseHaveOtherReasons(Throwable failure) {
-        assertThat(ClientExceptions.failureOf(failure, CALLED)).isEmpty();
+        assertThat(ClientExceptions.failureOf(failure, CALLED, false)).isEmpty();
     }
 
     static Stream<Throwable> theseHaveOtherReasons() {
@@ -117,13 +147,9 @@ class ClientExceptionsTest {
                 new TimeoutException(),
                 // HTTP responses.
                 new HttpServerErrorException(HttpStatus.SERVICE_UNAVAILABLE),
-                new IOException("unexpected content"),
                 new FileNotFoundException("/error"),
                 // Problems of the caller.
-                new NoRouteToHostException("Cannot assign requested address"),
-                new BindException("Cannot assign requested address"),
-                new SocketException("Too many open files"),
-                new SocketException("Socket closed"),
+                new BindException(),
                 new AsynchronousCloseException(),
                 new IllegalStateException("closed", refused),
                 // Requests to other servers during the call.

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
-import io.gossipdiscovery.routing.CallHistory;
+import io.gossipdiscovery.routing.Target;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
@@ -28,12 +28,13 @@ import org.springframework.cloud.client.loadbalancer.DefaultRequestContext;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerRequest;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerRequestAdapter;
+import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.SocketTimeoutException;
+import java.net.http.HttpConnectTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -268,17 +269,18 @@ class FailedCallsTest {
     @Test
     void aSlowCallerDoesNotEjectAnInstanceThatAnswersOtherCalls() {
         LoadBalancerClient client = once.getBean(LoadBalancerClient.class);
+        assertThat(callable(once)).hasSize(2);
         providers.get(0).stopServing(); // a check would fail
         LoadBalancerRequest<Object> slow =
                 instance -> {
                     client.execute(service, instance, other -> "answer");
-                    throw new SocketTimeoutException("Connect timed out");
+                    throw new HttpConnectTimeoutException("");
                 };
         var timed = new LoadBalancerRequestAdapter<>(slow, new DefaultRequestContext());
         var called = new GossipServiceInstance(providers.get(0).instance);
 
         assertThatThrownBy(() -> client.execute(service, called, timed))
-                .isInstanceOf(SocketTimeoutException.class);
+                .isInstanceOf(HttpConnectTimeoutException.class);
 
         assertThat(callable(once)).hasSize(2);
     }
@@ -292,7 +294,7 @@ class FailedCallsTest {
             owner.replace(List.of(), List.of(busy, refusing));
             awaitListed(once, 4);
 
-            fail(busy, new SocketTimeoutException("Connect timed out"));
+            fail(busy, new HttpConnectTimeoutException(""));
             await().atMost(LIMIT).until(() -> isEjected(once, busy));
             fail(refusing, new ConnectException("Connection refused"));
 
@@ -317,6 +319,7 @@ class FailedCallsTest {
 
     /** Lets a call to an instance fail. */
     private void fail(Instance called, IOException failure) {
+        callable(once);
         assertThatThrownBy(
                         () ->
                                 once.getBean(LoadBalancerClient.class)
@@ -350,16 +353,16 @@ class FailedCallsTest {
     }
 
     private boolean isEjected(ConfigurableApplicationContext context, Instance instance) {
-        CallHistory history = context.getBean(ApplicationRouting.class).history();
-        return context.getBean(GossipNode.class).catalog().all(service).stream()
-                .filter(entry -> entry.instance().equals(instance))
-                .flatMap(entry -> history.failures(entry, System.nanoTime()).stream())
-                .anyMatch(failures -> !failures.ejectedFor().isZero());
+        return context.getBean(ApplicationRouting.class)
+                .caller(service)
+                .flatMap(it -> it.caller().ejection(Target.of(instance), System.nanoTime()))
+                .isPresent();
     }
 
+    /** Returns what the suppliers of the load balancer get. */
     private List<ServiceInstance> callable(ConfigurableApplicationContext context) {
-        return context.getBean(CallableInstances.class)
-                .wrap(context.getBean(DiscoveryClient.class))
+        return context.getBean(LoadBalancerClientFactory.class)
+                .getInstance(service, DiscoveryClient.class)
                 .getInstances(service);
     }
 

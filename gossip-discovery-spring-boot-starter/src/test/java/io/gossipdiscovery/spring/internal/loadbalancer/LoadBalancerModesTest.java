@@ -3,6 +3,7 @@ package io.gossipdiscovery.spring.internal.loadbalancer;
 import static io.gossipdiscovery.spring.BootLine.IS_BOOT_3;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
@@ -17,9 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.cloud.client.ServiceInstance;
-import org.springframework.cloud.client.loadbalancer.CompletionContext;
 import org.springframework.cloud.client.loadbalancer.DefaultRequest;
-import org.springframework.cloud.client.loadbalancer.DefaultResponse;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.client.loadbalancer.RequestData;
@@ -135,13 +134,17 @@ class LoadBalancerModesTest {
                         .orElseThrow();
         called.stopServing();
         ServiceInstance instance = new GossipServiceInstance(called.instance);
-        context.getBean(CallOutcomes.class)
-                .onComplete(
-                        new CompletionContext<>(
-                                CompletionContext.Status.FAILED,
-                                new ConnectException("Connection refused"),
-                                new DefaultRequest<>(),
-                                new DefaultResponse(instance)));
+        assertThatIOException()
+                .isThrownBy(
+                        () ->
+                                context.getBean(LoadBalancerClient.class)
+                                        .execute(
+                                                "cart",
+                                                instance,
+                                                chosen -> {
+                                                    throw new ConnectException(
+                                                            "Connection refused");
+                                                }));
     }
 
     /** Returns the ids of the instances chosen for six calls with a session cookie. */

@@ -92,7 +92,7 @@ class OtherSitesTest {
         assertThatException().isThrownBy(() -> client.apply(url + "--eu/"));
 
         provide(service, "back");
-        assertThat(client.apply(url + "/")).isEqualTo("back");
+        until(() -> client.apply(url + "/").equals("back"));
     }
 
     @Test
@@ -123,8 +123,7 @@ class OtherSitesTest {
         until(
                 () ->
                         client.apply("http://cart/").equals("far")
-                                && routing.router()
-                                        .route(node.catalog(), "cart", System.nanoTime())
+                                && routing.route(node.catalog(), "cart", System.nanoTime())
                                         .remoteLeftOut()
                                         .containsValue(Route.Reason.EJECTED));
     }

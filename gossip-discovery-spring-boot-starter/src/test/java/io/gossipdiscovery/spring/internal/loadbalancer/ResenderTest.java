@@ -3,6 +3,8 @@ package io.gossipdiscovery.spring.internal.loadbalancer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gossipdiscovery.routing.Target;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -70,7 +72,7 @@ class ResenderTest {
                     () -> attempt(failures, cannotConnect));
         }
         Mono<String> attempt = Mono.fromSupplier(() -> attempt(failures, cannotConnect));
-        return resender.send(mayRepeat, attempt).blockOptional().orElseThrow();
+        return resender.send(mayRepeat, tried -> attempt).blockOptional().orElseThrow();
     }
 
     /** Fails so many times, then returns an answer. */
@@ -81,7 +83,7 @@ class ResenderTest {
         RuntimeException failure =
                 new IllegalStateException(new ConnectException("attempt " + attempts));
         if (cannotConnect) {
-            resender.addFailedConnection(failure, () -> () -> {});
+            resender.addFailedConnection(failure, new Target("127.0.0.1", 1));
         }
         throw failure;
     }

@@ -97,6 +97,7 @@ class WhoGetsCallsTest {
         up.stopServing();
 
         assertThat(answered(caller, Caller.REST_CLIENT)).isEqualTo(CALLS - 1);
+        await().atMost(LIMIT).until(() -> ejections() == 1);
         assertThat(shownAsCalled()).containsExactly("draining");
     }
 
@@ -151,24 +152,8 @@ class WhoGetsCallsTest {
                             provider.instance.port(), 50, InetAddress.getLoopbackAddress()));
         }
 
-        // Once two are back, the service has enough instances, and the third may stay ejected.
-        await().atMost(LIMIT).until(() -> chosen().size() >= 3);
-        assertThat(shownAsCalled()).hasSizeGreaterThanOrEqualTo(3);
-    }
-
-    @Test
-    void anEjectionTimeAboveAMinuteIsKept() {
-        provider("steady");
-        provider("failing").stopServing();
-
-        answered(caller, Caller.REST_CLIENT);
-
-        await().atMost(LIMIT).until(() -> ejections() == 1);
-        assertThat(caller.getBean(GossipEndpoint.class).report(null, null).services().get(service))
-                .filteredOn(it -> it.id().equals("failing"))
-                .singleElement()
-                .extracting(it -> Duration.between(it.ejection().since(), it.ejection().until()))
-                .matches(time -> time.plusSeconds(30).toMinutes() == 10);
+        await().atMost(LIMIT).until(() -> chosen().size() == 4);
+        assertThat(shownAsCalled()).hasSize(4);
     }
 
     @ParameterizedTest

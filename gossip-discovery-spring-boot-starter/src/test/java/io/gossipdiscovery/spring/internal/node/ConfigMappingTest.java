@@ -231,7 +231,6 @@ class ConfigMappingTest {
                 "sync.quiet=1h|sync is invalid: sync.quiet must be|within these bounds",
                 "join.timeout=-1s|join.timeout is PT-1S|500ms",
                 "shutdown.drain=-1s|shutdown.drain is PT-1S|500ms",
-                "load-balancer.warm-up=-1s|load-balancer.warm-up is PT-1S|500ms",
                 "registration.port=70000|registration.port is 70000|1 to 65535",
                 "load-balancer.ejection-time=-1s|load-balancer.ejection-time is PT-1S|500ms"
             })

@@ -193,7 +193,7 @@ class UnknownSettingTest {
 
     @ParameterizedTest
     @CsvSource({
-        "gossip.discovery.warm-up=1s, load-balancer.warm-up",
+        "gossip.discovery.ejection-time=1s, load-balancer.ejection-time",
         "gossip.discovery.bind.seeds=x, seeds",
         "gossip.discovery.metdata.security.key=x, metadata.*",
         "gossip.discovery.services[2].prot=1, services[2].port"

@@ -120,18 +120,17 @@ final class Snapshots {
             String list = ServiceName.inSite(ALL, site.name());
             for (String name : site.services()) {
                 Set<String> in = listed.remove(name) ? Set.of(ALL, list) : Set.of(list);
-                all.add(new Source(name, router.route(catalog, name, 0), in));
+                all.add(new Source(name, router.route(catalog, name), in));
             }
         }
-        listed.forEach(
-                name -> all.add(new Source(name, router.route(catalog, name, 0), Set.of(ALL))));
+        listed.forEach(name -> all.add(new Source(name, router.route(catalog, name), Set.of(ALL))));
         if (home.isPresent()) {
             Set<String> in = Set.of(ServiceName.inSite(ALL, home.get()));
             for (String name : listed) {
                 all.add(
                         new Source(
                                 ServiceName.inSite(name, home.get()),
-                                here.route(catalog, name, 0),
+                                here.route(catalog, name),
                                 in));
             }
         }

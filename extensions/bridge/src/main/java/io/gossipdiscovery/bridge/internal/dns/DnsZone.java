@@ -154,7 +154,7 @@ final class DnsZone {
                         && catalog.home().isEmpty()
                         && datacenters.home().isPresent()
                         && datacenters.home().equals(name.site());
-        return isFormerHome ? here.route(catalog, name.service(), 0).entries() : found;
+        return isFormerHome ? here.route(catalog, name.service()).entries() : found;
     }
 
     private boolean isEndOfService(String end) {

@@ -178,7 +178,7 @@ final class Listing {
     private List<EurekaRegistration> instances(
             Catalog from, String service, Predicate<Instance> filter) {
         remember(from);
-        Route route = router.route(from, service.toLowerCase(Locale.ROOT), 0);
+        Route route = router.route(from, service.toLowerCase(Locale.ROOT));
         List<EurekaRegistration> all = new ArrayList<>();
         for (CatalogEntry entry : route.entries()) {
             if (filter.test(entry.instance())) {

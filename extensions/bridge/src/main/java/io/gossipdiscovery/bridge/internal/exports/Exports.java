@@ -69,7 +69,7 @@ final class Exports {
         }
         Cached cached = cache.get(allowed);
         if (cached == null || cached.catalog != catalog) {
-            List<Route> routes = allowed.stream().map(it -> router.route(catalog, it, 0)).toList();
+            List<Route> routes = allowed.stream().map(it -> router.route(catalog, it)).toList();
             cached =
                     cached != null && cached.routes.equals(routes)
                             ? new Cached(catalog, routes, cached.groups, cached.tooLarge)

@@ -41,7 +41,7 @@ public final class ServiceAliases {
         catalogVersion = catalog.version();
         for (String service : catalog.services()) {
             String key = service.toLowerCase(Locale.ROOT);
-            Route route = here.route(catalog, key, 0);
+            Route route = here.route(catalog, key);
             Names last = services.get(key);
             if (last == null || last.route != route) {
                 remember(key, route);

@@ -12,15 +12,8 @@ export interface CallDescriptor {
     reason: string;
 }
 
-export type CallStatisticsState =
-    | 'NORMAL'
-    | 'WARMING_UP'
-    | 'FAILING'
-    | 'SLOW';
-
 export type CallStatus =
     | 'UP'
-    | 'WARMING_UP'
     | 'STARTING'
     | 'DRAINING'
     | 'OUT_OF_SERVICE'
@@ -80,7 +73,6 @@ export interface DifferencesDescriptorDifference {
 
 export interface EjectionDescriptor {
     since: Instant;
-    until: Instant;
     failures: number;
     reason: string;
 }
@@ -165,10 +157,14 @@ export interface FiguresDescriptor {
     running: number;
     ended: number;
     failed: number;
-    state: CallStatisticsState;
+    state: FiguresState;
     why?: string;
-    lasting: boolean;
 }
+
+export type FiguresState =
+    | 'NORMAL'
+    | 'FAILING'
+    | 'SLOW';
 
 export type HistoryEntryKind =
     | 'STARTED'
@@ -231,7 +227,7 @@ export type InstanceStatus =
 
 export interface LinkDescriptor {
     name: string;
-    state?: SiteLinkState;
+    state?: State;
 }
 
 export interface MemberDescriptor {
@@ -273,7 +269,7 @@ export type Reason =
     | 'FLAPPING'
     | 'SUSPECT'
     | 'DRAINING'
-    | 'CALL_FAILED'
+    | 'FAILING'
     | 'LOST'
     | 'EJECTED'
     | 'SITE_SILENT'
@@ -353,7 +349,7 @@ export interface SettingsComparisonDifference {
 
 export interface SiteDescriptor {
     name: string;
-    state: SiteLinkState;
+    state: State;
     since?: Instant;
     roundTripMillis?: number;
     links: LinkDescriptor[];
@@ -362,18 +358,18 @@ export interface SiteDescriptor {
     problems: string[];
 }
 
-export type SiteLinkState =
-    | 'LINKED'
-    | 'CONNECTING'
-    | 'SILENT'
-    | 'LOST'
-    | 'EXPORT_ONLY';
-
 export interface SitesDescriptor {
     home: string;
     others: SiteDescriptor[];
     failOvers: Record<string, FailOverDescriptor>;
 }
+
+export type State =
+    | 'LINKED'
+    | 'CONNECTING'
+    | 'SILENT'
+    | 'LOST'
+    | 'EXPORT_ONLY';
 
 export interface StateDescriptor {
     state: CallStatus;

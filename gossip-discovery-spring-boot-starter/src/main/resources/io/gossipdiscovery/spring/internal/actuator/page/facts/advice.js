@@ -39,8 +39,8 @@ export function whoIsAffected(it, cluster, calls) {
         const last = clockWithSeconds(Date.parse(calls.last));
         texts.push(
             calls.failed === 1
-                ? `One call from this application failed, at ${last}.`
-                : `${numberWord(calls.failed)} calls from this application failed, the last at ${last}.`,
+                ? `One connection from this application failed, at ${last}.`
+                : `${numberWord(calls.failed)} connections from this application failed, the last at ${last}.`,
         );
     }
     return texts.join(' ');

@@ -23,7 +23,7 @@ const REASONS = {
     STANDBY: 'on standby',
     SITE_SILENT: 'kept as a last resort, because the site is silent',
     EJECTED: 'ejected by this application',
-    CALL_FAILED: 'not called after a failed call',
+    FAILING: 'not called, because most calls have failed',
     FILTERED: 'excluded by an InstanceFilter',
     DRAINING: 'draining',
     NOT_UP: 'not up',

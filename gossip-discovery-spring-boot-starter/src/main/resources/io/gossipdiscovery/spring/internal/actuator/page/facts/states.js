@@ -14,7 +14,6 @@ import { clock, clockWithSeconds, countOf, duration, listOf, MINUTE, numberWord,
  */
 export const STATES = {
     UP: { label: 'up', shape: 'up', isUp: true },
-    WARMING_UP: { label: 'warming up', shape: 'warming-up', isUp: true },
     STARTING: { label: 'starting', shape: 'starting', isPlanned: true },
     DRAINING: { label: 'draining', shape: 'draining', isPlanned: true },
     OUT_OF_SERVICE: { label: 'out of service', shape: 'out-of-service', isPlanned: true },
@@ -86,10 +85,10 @@ export function reasonText(instances, now) {
             return 'Excluded by an InstanceFilter of this application.';
         case 'NO_PORT':
             return isOne ? 'Has no port.' : 'Have no port.';
-        case 'CALL_FAILED':
-            return 'A call has just failed. This application checks whether it can connect.';
+        case 'FAILING':
+            return 'Most calls from this application have failed. It tries again now and then.';
         case 'EJECTED':
-            return ejectionText(instances, now);
+            return ejectionText(instances);
         case 'LOST':
             return `${deathText(instances, now)} Kept as a last resort for a few minutes.`;
         default:
@@ -129,7 +128,7 @@ function stateReasonText(instances, now) {
         case 'UNKNOWN':
             return 'Announced a status that this version does not know.';
         case 'EJECTED':
-            return ejectionText(instances, now);
+            return ejectionText(instances);
         case 'FLAPPING':
             return 'Failed and came back several times. Called again after a minute without a failure.';
         case 'SUSPECT':
@@ -149,14 +148,12 @@ function stateReasonText(instances, now) {
 
 /**
  * @param {Instance[]} instances
- * @param {number} now
  */
-function ejectionText(instances, now) {
+function ejectionText(instances) {
     const ejections = instances.flatMap(it => it.ejection ?? []);
     const failures = ejections.reduce((sum, it) => sum + it.failures, 0);
-    const next = Math.min(...ejections.map(it => Date.parse(it.until)));
     const verb = ejections[0].reason === 'REFUSED' ? 'Refused' : 'Failed';
-    return `${verb} ${countOf(failures, 'call')} from this application. Next attempt in ${duration(next - now)}.`;
+    return `${verb} ${countOf(failures, 'connection')} from this application, which keeps checking.`;
 }
 
 /**

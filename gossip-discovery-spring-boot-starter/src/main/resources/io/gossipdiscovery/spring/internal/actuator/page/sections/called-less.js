@@ -15,10 +15,8 @@ const WHO = 'by this application';
 
 /** @param {View} view */
 export function drawCalledLess({ instances }) {
-    const lines = ['AVOIDED', 'WARMING_UP'].flatMap(state => {
-        const all = instances.filter(it => it.state === state);
-        return all.length > MAX_LINES ? [lineOfAll(all)] : all.map(lineOf);
-    });
+    const all = instances.filter(it => it.state === 'AVOIDED');
+    const lines = all.length > MAX_LINES ? [lineOfAll(all)] : all.map(lineOf);
     return drawCauses('called-less', 'Called less, and why', lines);
 }
 
@@ -36,7 +34,7 @@ function lineOf(it) {
  */
 function lineOfAll(all) {
     const [{ state }] = all;
-    const text = state === 'AVOIDED' ? 'Fail or are slow.' : 'New, so they get a growing share.';
+    const text = 'Fail or are slow.';
     return { name: nameOfGroup(all), shape: STATES[state].shape, text, who: WHO, find: stateFact(state) };
 }
 

@@ -14,7 +14,7 @@ import { drawShape, html } from '../lib/draw.js';
 export const MAX_LINES = 8;
 
 /** Reasons that apply only to the calls of this application. */
-const OWN_REASONS = ['FILTERED', 'CALL_FAILED', 'EJECTED'];
+const OWN_REASONS = ['FILTERED', 'FAILING', 'EJECTED'];
 
 const BY_US = 'by this application only';
 const BY_ALL = 'by all callers';

@@ -65,7 +65,7 @@ function explain(view) {
         it,
         ...headline(it, steps, now),
         affected: whoIsAffected(it, cluster, explanation?.calls),
-        hints: ['UP', 'WARMING_UP'].includes(it.state) ? [] : whereToLook(it, view, steps),
+        hints: it.state === 'UP' ? [] : whereToLook(it, view, steps),
         phases: findPhases(it, steps, now),
         steps: describeDetection(steps, view, explanation),
         facts: listFacts(it, now),

@@ -89,7 +89,7 @@ function findTrouble(view) {
     const notReplying = instances.filter(
         it => STATES[it.state].isNotReplying && it.since && now - it.since >= LONG_NO_REPLY,
     );
-    const avoided = instances.filter(it => it.state === 'AVOIDED' && it.calls?.lasting);
+    const avoided = instances.filter(it => it.state === 'AVOIDED' );
     const isLatest = avoided.some(it => [...dead, ...notReplying].every(lost => (lost.since ?? 0) < (it.since ?? 0)));
     const withoutFailOver = instances.filter(it => !cluster.failOvers.has(it.service));
     return (

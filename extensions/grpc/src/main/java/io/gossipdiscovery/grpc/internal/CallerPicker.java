@@ -1,0 +1,139 @@
+package io.gossipdiscovery.grpc.internal;
+
+import io.gossipdiscovery.grpc.internal.GossipPolicy.Server;
+import io.gossipdiscovery.routing.Call;
+import io.gossipdiscovery.routing.Caller;
+import io.gossipdiscovery.routing.CallerEvent;
+import io.gossipdiscovery.routing.Offer;
+import io.gossipdiscovery.routing.Outcome;
+import io.grpc.ClientStreamTracer;
+import io.grpc.Context;
+import io.grpc.Deadline;
+import io.grpc.LoadBalancer.PickResult;
+import io.grpc.LoadBalancer.PickSubchannelArgs;
+import io.grpc.LoadBalancer.SubchannelPicker;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor.MethodType;
+import io.grpc.Status;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.util.List;
+
+/**
+ * Asks a {@link Caller} for the server of each call, and tells it how the call ends. Thread-safe.
+ */
+final class CallerPicker extends SubchannelPicker {
+    private static final Logger log = LoggerFactory.getLogger(CallerPicker.class);
+
+    private final Caller<Server> unaryCalls;
+    private final Caller<Server> streams;
+    private final String service;
+
+    CallerPicker(Caller<Server> unaryCalls, Caller<Server> streams, String service) {
+        this.unaryCalls = unaryCalls;
+        this.streams = streams;
+        this.service = service;
+    }
+
+    @Override
+    public PickResult pickSubchannel(PickSubchannelArgs args) {
+        boolean isUnary = args.getMethodDescriptor().getType() == MethodType.UNARY;
+        Caller<Server> caller = isUnary ? unaryCalls : streams;
+        long now = System.nanoTime();
+        Server server = caller.choose(caller.offer(Offer.ALL, now), List.of(), now).orElse(null);
+        if (server == null) {
+            return PickResult.withNoResult(); // the channel is about to get another picker
+        }
+        PickResult result = server.pick(args);
+        if (result.getSubchannel() == null) {
+            return result;
+        }
+        // gRPC may discard a pick, so the call starts only with its stream.
+        return result.copyWithStreamTracerFactory(
+                new ClientStreamTracer.Factory() {
+                    @Override
+                    public ClientStreamTracer newClientStreamTracer(
+                            ClientStreamTracer.StreamInfo info, Metadata headers) {
+                        return isUnary
+                                ? new UnaryTracer(server, info.getCallOptions().getDeadline())
+                                : new StreamTracer(server);
+                    }
+                });
+    }
+
+    private final class UnaryTracer extends ClientStreamTracer {
+        private final Call<Server> call;
+        private final @Nullable Deadline deadline;
+        private final Context context = Context.current();
+
+        UnaryTracer(Server server, @Nullable Deadline deadline) {
+            this.deadline = deadline;
+            call = unaryCalls.start(server, System.nanoTime());
+        }
+
+        @Override
+        public void streamClosed(Status status) {
+            // A channel that allows retries cancels its stream when the deadline passes.
+            boolean isLate =
+                    status.getCode() == Status.Code.CANCELLED
+                            && (hasPassed(deadline) || hasPassed(context.getDeadline()));
+            call.end(isLate ? Outcome.TIMEOUT : outcomeOf(status.getCode()), System.nanoTime());
+            unaryCalls.takeEvents().forEach(CallerPicker.this::log);
+        }
+    }
+
+    /**
+     * A stream may last for hours. So it does not count as running, and only its end is reported,
+     * unless the client or a deadline has ended it.
+     */
+    private final class StreamTracer extends ClientStreamTracer {
+        private final Server server;
+
+        StreamTracer(Server server) {
+            this.server = server;
+        }
+
+        @Override
+        public void streamClosed(Status status) {
+            Outcome outcome = outcomeOf(status.getCode());
+            if (outcome != Outcome.ABANDONED && outcome != Outcome.TIMEOUT) {
+                long now = System.nanoTime();
+                streams.start(server, now).end(outcome, now);
+                streams.takeEvents().forEach(CallerPicker.this::log);
+            }
+        }
+    }
+
+    private static boolean hasPassed(@Nullable Deadline deadline) {
+        return deadline != null && deadline.isExpired();
+    }
+
+    /** Follows gRPC's own mapping of its codes to HTTP statuses. */
+    private static Outcome outcomeOf(Status.Code code) {
+        return switch (code) {
+            case OK -> Outcome.SUCCESS;
+            case UNAVAILABLE -> Outcome.UNAVAILABLE;
+            case RESOURCE_EXHAUSTED -> Outcome.THROTTLED;
+            case DEADLINE_EXCEEDED -> Outcome.TIMEOUT;
+            case CANCELLED -> Outcome.ABANDONED;
+            case UNKNOWN, INTERNAL, DATA_LOSS, UNIMPLEMENTED -> Outcome.ERROR;
+            default -> Outcome.DECLINED;
+        };
+    }
+
+    private void log(CallerEvent event) {
+        switch (event.kind()) {
+            case OUTLIER_FOUND ->
+                    log.info("Avoiding {} at {}: {}", service, event.target(), event.text());
+            case OUTLIER_CLEARED ->
+                    log.info("No longer avoiding {} at {}", service, event.target());
+            case FAILOVER_STARTED ->
+                    log.warn("Calls to {} leave this site: {}", service, event.text());
+            case FAILOVER_ENDED -> log.info("Calls to {} no longer leave this site", service);
+            default -> {}
+        }
+    }
+}

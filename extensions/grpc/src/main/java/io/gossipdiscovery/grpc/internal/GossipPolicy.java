@@ -1,0 +1,170 @@
+package io.gossipdiscovery.grpc.internal;
+
+import io.gossipdiscovery.routing.Caller;
+import io.gossipdiscovery.routing.Candidate;
+import io.gossipdiscovery.routing.Target;
+import io.grpc.ConnectivityState;
+import io.grpc.EquivalentAddressGroup;
+import io.grpc.LoadBalancer;
+import io.grpc.LoadBalancerRegistry;
+import io.grpc.Status;
+import io.grpc.util.ForwardingLoadBalancerHelper;
+
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ThreadLocalRandom;
+
+/**
+ * Lets a {@link Caller} choose the server for each call of a channel.
+ *
+ * <p>gRPC keeps the connections. Each server has a {@code round_robin} policy of its own, which
+ * connects, reconnects and checks its health as it does without us. The caller gets the servers
+ * that are ready, so it needs no ejections. Everything but a pick runs in the channel's
+ * synchronization context, which guards the fields.
+ */
+final class GossipPolicy extends LoadBalancer {
+    private final Helper helper;
+    private final Caller<Server> unaryCalls = newCaller();
+
+    /** Streams have a caller of their own, because their duration says nothing about a server. */
+    private final Caller<Server> streams = newCaller();
+
+    private Map<EquivalentAddressGroup, Server> servers = Map.of();
+    private List<Candidate<Server>> candidates = List.of();
+    private int needed = 1;
+    private boolean isUpdating;
+
+    GossipPolicy(Helper helper) {
+        this.helper = helper;
+    }
+
+    private static Caller<Server> newCaller() {
+        return new Caller<>(
+                server -> server.target,
+                () -> ThreadLocalRandom.current().nextDouble(),
+                Duration.ZERO,
+                true);
+    }
+
+    @Override
+    public Status acceptResolvedAddresses(ResolvedAddresses resolved) {
+        Addresses found = resolved.getAttributes().get(Addresses.KEY);
+        Addresses latest =
+                found == null ? Addresses.ofOtherResolver(resolved.getAddresses()) : found;
+        Map<EquivalentAddressGroup, Server> before = new HashMap<>(servers);
+        servers = new HashMap<>();
+        candidates = new ArrayList<>();
+        needed = latest.needed();
+        for (Candidate<EquivalentAddressGroup> it : latest.candidates()) {
+            Server server =
+                    servers.computeIfAbsent(
+                            it.instance(),
+                            group ->
+                                    Objects.requireNonNullElseGet(
+                                            before.remove(group), () -> new Server(group)));
+            candidates.add(it.withInstance(server));
+        }
+        isUpdating = true;
+        before.values().forEach(gone -> gone.policy.shutdown());
+        servers.forEach(
+                (group, server) ->
+                        server.policy.acceptResolvedAddresses(
+                                resolved.toBuilder()
+                                        .setAddresses(List.of(group))
+                                        .setLoadBalancingPolicyConfig(null)
+                                        .build()));
+        isUpdating = false;
+        update();
+        return Status.OK;
+    }
+
+    private void update() {
+        List<Candidate<Server>> ready =
+                candidates.stream()
+                        .filter(it -> it.instance().state == ConnectivityState.READY)
+                        .toList();
+        unaryCalls.update(ready, needed, System.nanoTime());
+        streams.update(ready, needed, System.nanoTime());
+        // Calls wait for a server that is connecting, rather than go to one with a lower priority.
+        Candidate<Server> best =
+                candidates.stream()
+                        .filter(it -> it.instance().state != ConnectivityState.TRANSIENT_FAILURE)
+                        .min(Comparator.comparing(Candidate::priority))
+                        .orElse(null);
+        if (best == null && !candidates.isEmpty()) {
+            helper.updateBalancingState(
+                    ConnectivityState.TRANSIENT_FAILURE, candidates.get(0).instance().picker);
+        } else if (best != null
+                && ready.stream().anyMatch(it -> it.priority() == best.priority())) {
+            helper.updateBalancingState(
+                    ConnectivityState.READY,
+                    new CallerPicker(unaryCalls, streams, helper.getAuthority()));
+        } else {
+            helper.updateBalancingState(
+                    ConnectivityState.CONNECTING, new FixedResultPicker(PickResult.withNoResult()));
+        }
+    }
+
+    /** Like gRPC's own policies, this one keeps working servers if a look-up fails. */
+    @Override
+    public void handleNameResolutionError(Status error) {
+        if (servers.values().stream().noneMatch(it -> it.state == ConnectivityState.READY)) {
+            helper.updateBalancingState(
+                    ConnectivityState.TRANSIENT_FAILURE,
+                    new FixedResultPicker(PickResult.withError(error)));
+        }
+    }
+
+    @Override
+    public void shutdown() {
+        List<Server> all = List.copyOf(servers.values());
+        servers = Map.of();
+        all.forEach(it -> it.policy.shutdown());
+    }
+
+    /** One server, and the state that its own policy has last reported. */
+    final class Server extends ForwardingLoadBalancerHelper {
+        private final EquivalentAddressGroup group;
+        private final Target target;
+        private final LoadBalancer policy;
+        private ConnectivityState state = ConnectivityState.CONNECTING;
+        private volatile SubchannelPicker picker = new FixedResultPicker(PickResult.withNoResult());
+
+        private Server(EquivalentAddressGroup group) {
+            this.group = group;
+            this.target =
+                    group.getAddresses().get(0) instanceof InetSocketAddress address
+                            ? new Target(address.getHostString(), address.getPort())
+                            : new Target(group.toString(), 0);
+            this.policy =
+                    Objects.requireNonNull(
+                                    LoadBalancerRegistry.getDefaultRegistry()
+                                            .getProvider("round_robin"))
+                            .newLoadBalancer(this);
+        }
+
+        PickResult pick(PickSubchannelArgs args) {
+            return picker.pickSubchannel(args);
+        }
+
+        @Override
+        protected Helper delegate() {
+            return helper;
+        }
+
+        @Override
+        public void updateBalancingState(ConnectivityState latest, SubchannelPicker latestPicker) {
+            state = latest;
+            picker = latestPicker;
+            if (!isUpdating && servers.get(group) == this) {
+                update();
+            }
+        }
+    }
+}

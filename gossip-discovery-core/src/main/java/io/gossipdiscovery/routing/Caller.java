@@ -1,0 +1,627 @@
+package io.gossipdiscovery.routing;
+
+import io.gossipdiscovery.routing.CallerEvent.Kind;
+import io.gossipdiscovery.routing.Level.Member;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.DoubleSupplier;
+import java.util.function.Function;
+
+/**
+ * Decides where each call to one service goes, from what it has seen of the earlier calls.
+ *
+ * <pre>{@code
+ * Caller<CatalogEntry> stock = Caller.create(it -> Target.of(it.instance()), Math::random);
+ *
+ * Route route = node.route("stock");
+ * stock.update(route.candidates(), route.needed(), System.nanoTime());
+ * Call<CatalogEntry> call = stock.pick(List.of(), System.nanoTime()).orElseThrow();
+ * // send the request to call.instance(), and then:
+ * call.end(Outcome.ofHttpStatus(status), System.nanoTime());
+ * }</pre>
+ *
+ * <p>A pick has three steps.
+ *
+ * <ol>
+ *   <li>Instances to which the caller cannot connect are <em>ejected</em>, unless there is no
+ *       other.
+ *   <li>The first {@link Priority} gets the call. If most calls to its instances fail, the next one
+ *       does, provided that it does better. One call in 200 tests whether the first has recovered,
+ *       and then the calls return over 20 seconds. A preferred zone is left in the same way, but
+ *       only as far as the other zones have room.
+ *   <li>Within the priority, the rule is round robin. An instance hands its turn over only if there
+ *       is statistical evidence against it or if it has a backlog, and only to a sibling that has
+ *       room and is not suspiciously quick.
+ * </ol>
+ *
+ * <p>The cost of a pick does not depend on the number of instances while the first priority is
+ * well. This class does no I/O, and has no clock or thread: each {@code nowNanos} is the current
+ * time on one monotonic clock, such as {@link System#nanoTime}. Thread-safe.
+ *
+ * @param <T> the type in which the HTTP or RPC client describes an instance
+ */
+public final class Caller<T> {
+    /** The default for the longest time of an ejection. */
+    public static final Duration DEFAULT_EJECTION_TIME = Duration.ofMinutes(5);
+
+    /** Steps of this size around a circle of length 1 spread more evenly than random numbers. */
+    private static final double GOLDEN_STEP = (Math.sqrt(5) - 1) / 2;
+
+    /** A failover has ended if no call has gone to a standby instance for this time. */
+    private static final long FAILOVER_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    /** After this time without a call, the statistics are too old to be shown. */
+    private static final long STALE_NANOS = TimeUnit.MINUTES.toNanos(5);
+
+    /**
+     * The number of siblings that are checked if an instance is ejected, as they may be cut off
+     * too.
+     */
+    private static final int CHECKED_SIBLINGS = 2;
+
+    /** Above this number of called instances that are no candidates, all of those are forgotten. */
+    private static final int MAX_UNLISTED = 4096;
+
+    /** Events that nobody takes are dropped above this number. */
+    private static final int MAX_EVENTS = 256;
+
+    private final Function<T, Target> targetOf;
+    private final DoubleSupplier random;
+    private final Duration ejectionTime;
+    private final boolean handsOver;
+    private final Ejections ejections;
+    private final Trials trials;
+    private final Map<Target, InstanceRecord> records = new HashMap<>();
+    private final Map<List<String>, Siblings> groups = new HashMap<>();
+    private final Map<T, Member<T>> membersByInstance = new IdentityHashMap<>();
+    private final Map<Offer, Offered<T>> offers = new EnumMap<>(Offer.class);
+    private final List<CallerEvent> events = new ArrayList<>();
+    private final FadingCount startedCalls = new FadingCount();
+
+    private List<Candidate<T>> candidates = List.of();
+    private List<Member<T>> members = List.of();
+    private int needed = 1;
+    private long offersVersion;
+
+    /** Selects the level of a call if several have a share. From 0 to below 1. */
+    private double levelFraction;
+
+    /** The list that {@link #isEnough} has accepted only so that one of its instances is tested. */
+    private @Nullable List<T> acceptedForTrial;
+
+    private @Nullable Long lastCallNanos;
+    private @Nullable Long lastStandbyCallNanos;
+    private boolean hasLeftSite;
+
+    /**
+     * A list for the application's rules, and its levels for the case that they leave all of it.
+     */
+    private record Offered<T>(List<T> instances, List<Level<T>> levels) {}
+
+    /**
+     * Creates a caller that knows no instance yet.
+     *
+     * @param targetOf returns the address of an instance. It must be quick, and must not block
+     * @param random returns numbers from 0 to below 1, such as {@code Math::random}
+     * @param ejectionTime the longest time of an ejection. If it is zero, nothing is ejected
+     * @param handsOver false for strict round robin within a priority
+     * @throws IllegalArgumentException if the time is negative
+     */
+    public Caller(
+            Function<T, Target> targetOf,
+            DoubleSupplier random,
+            Duration ejectionTime,
+            boolean handsOver) {
+        if (ejectionTime.isNegative()) {
+            throw new IllegalArgumentException("ejection-time is negative: " + ejectionTime);
+        }
+        this.targetOf = targetOf;
+        this.random = random;
+        this.ejectionTime = ejectionTime;
+        this.handsOver = handsOver;
+        this.ejections = new Ejections(TimeUnit.NANOSECONDS.convert(ejectionTime));
+        this.trials = new Trials(random);
+    }
+
+    /** Creates a caller with the default settings. The constructor describes the arguments. */
+    public static <T> Caller<T> create(Function<T, Target> targetOf, DoubleSupplier random) {
+        return new Caller<>(targetOf, random, DEFAULT_EJECTION_TIME, true);
+    }
+
+    /**
+     * Replaces the instances of the service. This costs nothing if the list is the same object as
+     * the last time, so call it before each pick.
+     *
+     * @param needed the number of instances below which standby instances stand in; at least 1
+     */
+    public synchronized void update(List<Candidate<T>> latest, int needed, long nowNanos) {
+        if (latest == candidates && needed == this.needed) {
+            return;
+        }
+        if (needed < 1) {
+            throw new IllegalArgumentException("needed must be at least 1, but is " + needed);
+        }
+        Map<Target, InstanceRecord> before = new HashMap<>(records);
+        List<Member<T>> next = new ArrayList<>();
+        records.clear();
+        membersByInstance.clear();
+        for (Candidate<T> candidate : latest) {
+            InstanceRecord record =
+                    records.computeIfAbsent(
+                            targetOf.apply(candidate.instance()),
+                            target -> carryOver(before, target, candidate, nowNanos));
+            Member<T> member = new Member<>(candidate, record);
+            next.add(member);
+            membersByInstance.put(candidate.instance(), member);
+        }
+        before.values().forEach(gone -> forget(gone, nowNanos));
+        groups.values()
+                .retainAll(new HashSet<>(records.values().stream().map(it -> it.group).toList()));
+        this.candidates = latest;
+        this.members = next;
+        this.needed = needed;
+        offers.clear();
+    }
+
+    /** Takes the record of a candidate's process out of the earlier records, or creates one. */
+    private InstanceRecord carryOver(
+            Map<Target, InstanceRecord> before, Target target, Candidate<T> latest, long nowNanos) {
+        InstanceRecord known = before.get(target);
+        boolean isKnown =
+                known != null
+                        && known.candidate.process().equals(latest.process())
+                        && known.group == groupOf(latest);
+        InstanceRecord record = known != null && isKnown ? known : newRecord(target, latest);
+        before.remove(target, record);
+        boolean returns = !isKnown || latest.priority().compareTo(record.candidate.priority()) < 0;
+        if (returns && isRecent(lastStandbyCallNanos, FAILOVER_PAUSE_NANOS, nowNanos)) {
+            record.trust.restart(nowNanos); // the calls come back from the standby gradually
+        }
+        record.candidate = latest;
+        return record;
+    }
+
+    private InstanceRecord newRecord(Target target, Candidate<?> candidate) {
+        InstanceRecord record = new InstanceRecord(target, candidate, groupOf(candidate));
+        // Callers that start together must not all begin with the same instance.
+        record.turn = (int) (random.getAsDouble() * Short.MAX_VALUE);
+        return record;
+    }
+
+    private Siblings groupOf(Candidate<?> candidate) {
+        return groups.computeIfAbsent(
+                List.of(candidate.site(), candidate.apiVersion()), key -> new Siblings());
+    }
+
+    private void forget(InstanceRecord record, long nowNanos) {
+        record.isGone = true;
+        record.detector.leaveGroup();
+        ejections.end(record, nowNanos);
+    }
+
+    /**
+     * Chooses an instance, and starts a call to it.
+     *
+     * @param tried the instances that earlier attempts of the same request have gone to. The pick
+     *     avoids them, and the other sites in which they run, if there is a choice. A retry alone
+     *     does not move a call from this site to a standby instance
+     * @return empty if the service has no candidate
+     */
+    public synchronized Optional<Call<T>> pick(Collection<Target> tried, long nowNanos) {
+        return choose(offer(Offer.ALL, nowNanos), tried, nowNanos).map(it -> start(it, nowNanos));
+    }
+
+    /**
+     * Returns instances for the application's own rules, which then go to {@link #isEnough} and
+     * {@link #choose}. The list is the same object until it changes.
+     */
+    public synchronized List<T> offer(Offer offer, long nowNanos) {
+        long version = ejections.version(nowNanos);
+        if (version != offersVersion) {
+            offers.clear();
+            offersVersion = version;
+        }
+        Offered<T> offered = offers.get(offer);
+        if (offered == null) {
+            List<Member<T>> all = offer == Offer.ALL ? members : membersOf(offer);
+            offered = new Offered<>(instancesOf(all), levelsOf(all));
+            offers.put(offer, offered);
+        }
+        return offered.instances;
+    }
+
+    private List<Member<T>> membersOf(Offer offer) {
+        List<Member<T>> offered = new ArrayList<>(select(offer, withoutEjected(members)));
+        // If an ejection took an API version away, the rules might fall back to another one.
+        Set<String> versions = new HashSet<>(Set.of(""));
+        offered.forEach(it -> versions.add(it.candidate().apiVersion()));
+        select(offer, members).stream()
+                .filter(it -> !versions.contains(it.candidate().apiVersion()))
+                .forEach(offered::add);
+        return offered;
+    }
+
+    private List<Member<T>> select(Offer offer, List<Member<T>> all) {
+        return offer == Offer.PREFERRED
+                ? FailOver.select(all, Member::candidate, it -> it.record().target, needed)
+                : all;
+    }
+
+    private static <T> List<Member<T>> withoutEjected(List<Member<T>> all) {
+        List<Member<T>> rest = all.stream().filter(it -> it.record().ejection == null).toList();
+        return rest.isEmpty() ? all : rest;
+    }
+
+    private static <T> List<Level<T>> levelsOf(List<Member<T>> all) {
+        return Level.of(withoutEjected(all));
+    }
+
+    private static <T> List<T> instancesOf(List<Member<T>> all) {
+        return all.stream().map(it -> it.candidate().instance()).toList();
+    }
+
+    /**
+     * Returns whether the instances that the application's rules have left of an offer can take the
+     * call. If not, the rules should see the next offer. Otherwise, pass the same list object to
+     * {@link #choose}. Now and then, a list of failing instances is accepted in order to test them.
+     */
+    public synchronized boolean isEnough(List<T> left, Collection<Target> tried, long nowNanos) {
+        int wanted = Math.min(needed, left.size());
+        int good = 0;
+        boolean hasFailing = false;
+        for (int i = 0; i < left.size() && good < wanted; i++) {
+            Member<T> member = memberOf(left.get(i), nowNanos);
+            boolean isInFailedSite =
+                    !member.candidate().site().isEmpty() && hasTriedSite(member, tried);
+            if (member.record().ejection == null && !isInFailedSite) {
+                double trust = member.record().trust.at(nowNanos);
+                good += trust == 1 ? 1 : 0;
+                hasFailing |= trust == 0;
+            }
+        }
+        // A rule such as a subset may leave other instances of the next offer. Then only a trial
+        // among these can find out that they have recovered.
+        if (good < wanted && hasFailing && tried.isEmpty() && trials.isOverdue()) {
+            acceptedForTrial = left;
+            return true;
+        }
+        return wanted > 0 && good == wanted;
+    }
+
+    private boolean hasTriedSite(Member<T> member, Collection<Target> tried) {
+        return tried.stream()
+                .map(records::get)
+                .anyMatch(
+                        it -> it != null && it.candidate.site().equals(member.candidate().site()));
+    }
+
+    /**
+     * Chooses one of these instances without starting a call.
+     *
+     * @param left what the application's rules have left of an {@link #offer}. An instance that is
+     *     listed twice gets twice the turns. One that is no candidate counts as healthy
+     * @param tried as for {@link #pick}
+     * @return an element of the list, or empty if it has none
+     */
+    public synchronized Optional<T> choose(List<T> left, Collection<Target> tried, long nowNanos) {
+        if (left.isEmpty()) {
+            return Optional.empty();
+        }
+        trials.countCall(nowNanos);
+        levelFraction = (levelFraction + GOLDEN_STEP) % 1;
+        List<Level<T>> levels = withoutTriedSites(levelsOf(left, nowNanos), tried);
+        Member<T> chosen = null;
+        if (left == acceptedForTrial) {
+            acceptedForTrial = null;
+            List<Member<T>> all = levels.stream().flatMap(it -> it.members.stream()).toList();
+            chosen = trials.startAmong(all, nowNanos);
+        }
+        if (chosen == null) {
+            chosen = chooseAmong(levels, needed, levelFraction, tried, nowNanos);
+        }
+        chosen.record().isPinned = left.size() == 1;
+        return Optional.of(chosen.candidate().instance());
+    }
+
+    /**
+     * Chooses in the level that a fraction selects by the shares, unless it is time for a trial.
+     */
+    private Member<T> chooseAmong(
+            List<Level<T>> levels,
+            int wanted,
+            double fraction,
+            Collection<Target> tried,
+            long nowNanos) {
+        if (levels.size() == 1 || levels.get(0).trust(wanted, nowNanos) == wanted) {
+            return chooseIn(levels.get(0), tried, nowNanos);
+        }
+        double[] shares = Shares.of(levels, wanted, nowNanos);
+        Member<T> trial = tried.isEmpty() ? trials.start(levels, shares, wanted, nowNanos) : null;
+        if (trial != null) {
+            return trial;
+        }
+        Level<T> drawn = levels.get(Shares.draw(shares, fraction));
+        Level<T> substitute = Shares.substitute(levels, drawn, nowNanos);
+        // Another zone has callers of its own, so it takes only the calls for which it has room.
+        Level<T> own = drawn.isZone ? levels.get(0) : drawn;
+        if (substitute != own) {
+            Member<T> other = chooseIn(substitute, tried, nowNanos);
+            if (other.record().load.canStandIn(nowNanos)) {
+                return other;
+            }
+        }
+        return chooseIn(own, tried, nowNanos);
+    }
+
+    private Member<T> chooseIn(Level<T> level, Collection<Target> tried, long nowNanos) {
+        if (!level.zones.isEmpty() && !level.zones.get(0).hasOnly(tried)) {
+            return chooseAmong(level.zones, 1, random.getAsDouble(), tried, nowNanos);
+        }
+        int position = level.takeTurn(tried, random);
+        return handsOver
+                ? level.handOver(position, tried, random, nowNanos)
+                : level.members.get(position);
+    }
+
+    private List<Level<T>> levelsOf(List<T> left, long nowNanos) {
+        if (ejections.version(nowNanos) == offersVersion) {
+            for (Offered<T> offered : offers.values()) {
+                if (offered.instances == left) {
+                    return offered.levels;
+                }
+            }
+        }
+        List<Member<T>> all = new ArrayList<>(left.size());
+        left.forEach(instance -> all.add(memberOf(instance, nowNanos)));
+        return levelsOf(all);
+    }
+
+    /**
+     * A retry leaves another site in which it has failed, but not for a last resort. It leaves this
+     * site only if it has tried all instances here, and other sites stand in for missing ones
+     * anyway.
+     */
+    private List<Level<T>> withoutTriedSites(List<Level<T>> levels, Collection<Target> tried) {
+        if (tried.isEmpty()) {
+            return levels;
+        }
+        List<Level<T>> rest =
+                levels.stream()
+                        .filter(
+                                it ->
+                                        it.site().isEmpty()
+                                                ? !it.hasOnly(tried) || !spillsOver(levels)
+                                                : !hasTriedSite(it.members.get(0), tried))
+                        .toList();
+        return rest.isEmpty() || rest.get(0).priority() == Priority.LAST_RESORT ? levels : rest;
+    }
+
+    private boolean spillsOver(List<Level<T>> levels) {
+        return levels.get(0).instances(needed) < needed;
+    }
+
+    /** Finds an instance by identity, or else by address, because rules may wrap instances. */
+    private Member<T> memberOf(T instance, long nowNanos) {
+        Member<T> member = membersByInstance.get(instance);
+        if (member != null) {
+            return member;
+        }
+        Target target = targetOf.apply(instance);
+        InstanceRecord record = records.get(target);
+        if (record == null) {
+            if (records.size() >= members.size() + MAX_UNLISTED) {
+                update(new ArrayList<>(candidates), needed, nowNanos);
+            }
+            Candidate<T> unlisted = Candidate.of(instance, Priority.HEALTHY);
+            record = newRecord(target, unlisted);
+            records.put(target, record);
+        }
+        return new Member<>(record.candidate.withInstance(instance), record);
+    }
+
+    /** Starts a call to an instance, whoever has chosen it. */
+    public synchronized Call<T> start(T instance, long nowNanos) {
+        Member<T> member = memberOf(instance, nowNanos);
+        Call<T> call = new Call<>(this, instance, member.record(), nowNanos);
+        member.record().load.start(call);
+        member.record().startedCalls.increment(nowNanos);
+        startedCalls.increment(nowNanos);
+        lastCallNanos = nowNanos;
+        noteFailover(member, nowNanos);
+        return call;
+    }
+
+    private void noteFailover(Member<T> called, long nowNanos) {
+        String site = called.candidate().site();
+        if (called.candidate().priority() == Priority.STANDBY || !site.isEmpty()) {
+            lastStandbyCallNanos = nowNanos;
+        }
+        if (!site.isEmpty() && !hasLeftSite) {
+            hasLeftSite = true;
+            String text = failOver(nowNanos).map(FailOver::text).orElse("a call goes to " + site);
+            addEvent(Kind.FAILOVER_STARTED, called.record(), text);
+        } else if (hasLeftSite && !isRecent(lastStandbyCallNanos, FAILOVER_PAUSE_NANOS, nowNanos)) {
+            hasLeftSite = false;
+            addEvent(Kind.FAILOVER_ENDED, called.record(), "");
+        }
+    }
+
+    synchronized void end(
+            Call<T> call, Outcome outcome, @Nullable ConnectionFailure failure, long nowNanos) {
+        InstanceRecord record = call.record;
+        if (call.hasEnded || record.isGone) {
+            return;
+        }
+        call.hasEnded = true;
+        boolean wasOutlier = record.detector.isOutlier();
+        record.end(call, outcome, nowNanos);
+        if (failure != null) {
+            ejections.callFailed(call, failure, nowNanos);
+        } else if (!outcome.isUnanswered()) {
+            ejections.callAnswered(call, nowNanos);
+        }
+        trials.callEnded(record, outcome);
+        if (wasOutlier && !record.detector.isOutlier()) {
+            addEvent(Kind.OUTLIER_CLEARED, record, "");
+        } else if (!wasOutlier && record.detector.isOutlier()) {
+            record.outlier(records.values())
+                    .ifPresent(it -> addEvent(Kind.OUTLIER_FOUND, record, it.why()));
+        }
+    }
+
+    /**
+     * A request to try a connection to an instance, without sending anything. Report its result
+     * exactly once with {@link Caller#checked}.
+     */
+    public static final class Check {
+        final InstanceRecord record;
+        final long startNanos;
+        private final ConnectionFailure seen;
+
+        Check(InstanceRecord record, ConnectionFailure seen, long startNanos) {
+            this.record = record;
+            this.seen = seen;
+            this.startNanos = startNanos;
+        }
+
+        /** Returns where to connect. */
+        public Target target() {
+            return record.target;
+        }
+
+        /** Returns how the last connection failed. After {@code TLS}, include a handshake. */
+        public ConnectionFailure seen() {
+            return seen;
+        }
+    }
+
+    /**
+     * Returns the connections that should be tried now, each once. Ask after each pick and each
+     * end. If nobody asks, each ejection lasts for its longest time.
+     */
+    public synchronized List<Check> startChecks(long nowNanos) {
+        return ejections.startChecks(nowNanos);
+    }
+
+    /** Asks for a check of an instance whose calls cannot report a failed connection. */
+    public synchronized void requestCheck(T instance, long nowNanos) {
+        ejections.checkIfDue(
+                memberOf(instance, nowNanos).record(), ConnectionFailure.BROKEN, nowNanos);
+    }
+
+    /**
+     * Takes the result of a check.
+     *
+     * @param failure empty if the connection has succeeded
+     */
+    public synchronized void checked(
+            Check check, Optional<ConnectionFailure> failure, long nowNanos) {
+        if (!ejections.checked(check, failure.orElse(null), nowNanos)) {
+            return;
+        }
+        addEvent(Kind.EJECTED, check.record, failure.orElseThrow().name());
+        // If the whole site is cut off, checks should find that out, and not one call after
+        // another.
+        members.stream()
+                .map(Member::record)
+                .filter(it -> it.group == check.record.group && it.ejection == null && !it.hasCheck)
+                .limit(CHECKED_SIBLINGS)
+                .forEach(it -> ejections.checkIfDue(it, check.seen, nowNanos));
+    }
+
+    private void addEvent(Kind kind, InstanceRecord record, String text) {
+        if (events.size() < MAX_EVENTS) {
+            events.add(new CallerEvent(kind, record.target, text));
+        }
+    }
+
+    /** Returns the events since the last time, in their order. */
+    public synchronized List<CallerEvent> takeEvents() {
+        List<CallerEvent> taken = events.isEmpty() ? List.of() : List.copyOf(events);
+        events.clear();
+        return taken;
+    }
+
+    /** Returns the longest time of an ejection. Zero means that nothing is ejected. */
+    public Duration ejectionTime() {
+        return ejectionTime;
+    }
+
+    /** Returns the ejection of an instance, if a check has confirmed one. */
+    public synchronized Optional<Ejection> ejection(Target target, long nowNanos) {
+        ejections.version(nowNanos);
+        return Optional.ofNullable(records.get(target))
+                .filter(it -> it.isEjectionConfirmed)
+                .map(it -> it.ejection);
+    }
+
+    /** Returns what is known about each instance. Empty if there was no call for five minutes. */
+    public synchronized Map<Target, CallStatistics> statistics(long nowNanos) {
+        Map<Target, CallStatistics> all = new LinkedHashMap<>();
+        if (isRecent(lastCallNanos, STALE_NANOS, nowNanos)) {
+            double calls = startedCalls.at(nowNanos);
+            records.forEach(
+                    (key, it) -> all.put(key, it.statistics(records.values(), calls, nowNanos)));
+        }
+        return all;
+    }
+
+    /**
+     * Returns a route as this caller follows it: without ejected instances, and with the failover
+     * that calls have caused. Call {@link #update} with the same instances first.
+     */
+    public synchronized Route explain(Route route, long nowNanos) {
+        Map<Target, Double> shares = shares(nowNanos);
+        Set<Target> ejected = new HashSet<>(records.keySet());
+        ejected.removeIf(it -> ejection(it, nowNanos).isEmpty());
+        return route.asCalled(shares.keySet(), ejected, failOver(nowNanos));
+    }
+
+    /** Returns the instances of the levels that get calls, with their shares under round robin. */
+    private Map<Target, Double> shares(long nowNanos) {
+        List<Level<T>> levels = levelsOf(offer(Offer.ALL, nowNanos), nowNanos);
+        Map<Target, Double> byTarget = new LinkedHashMap<>();
+        double[] shares = levels.isEmpty() ? new double[0] : Shares.of(levels, needed, nowNanos);
+        for (int i = 0; i < shares.length; i++) {
+            Level<T> level = Shares.substitute(levels, levels.get(i), nowNanos);
+            double each = shares[i] / level.members.size();
+            if (each > 0) {
+                level.members.forEach(it -> byTarget.merge(it.record().target, each, Double::sum));
+            }
+        }
+        return byTarget;
+    }
+
+    private Optional<FailOver> failOver(long nowNanos) {
+        Map<String, Double> sites = new LinkedHashMap<>();
+        Map<Target, Double> shares = shares(nowNanos);
+        int here = 0;
+        for (Map.Entry<Target, Double> share : shares.entrySet()) {
+            InstanceRecord record = records.get(share.getKey());
+            if (record == null || record.candidate.site().isEmpty()) {
+                here++;
+            } else {
+                sites.merge(record.candidate.site(), share.getValue(), Double::sum);
+            }
+        }
+        return sites.isEmpty() ? Optional.empty() : Optional.of(new FailOver(here, needed, sites));
+    }
+
+    private static boolean isRecent(@Nullable Long nanos, long limitNanos, long nowNanos) {
+        return nanos != null && nowNanos - nanos < limitNanos;
+    }
+}

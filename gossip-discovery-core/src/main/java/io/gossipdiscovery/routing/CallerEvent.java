@@ -1,0 +1,26 @@
+package io.gossipdiscovery.routing;
+
+/**
+ * A change in the decisions of a {@link Caller} that people should learn about.
+ *
+ * @param kind what has changed
+ * @param target the instance that the event is about. For a failover, it is the one that has got
+ *     the call
+ * @param text the evidence or the new state, in English for people. For {@code EJECTED}, it is the
+ *     name of a {@link ConnectionFailure}
+ */
+public record CallerEvent(Kind kind, Target target, String text) {
+    /** The kinds of events. Later versions may add some. */
+    public enum Kind {
+        /** A check has confirmed that the caller cannot connect to the instance. */
+        EJECTED,
+        /** The instance answers worse than its siblings, beyond chance. */
+        OUTLIER_FOUND,
+        /** The instance answers like its siblings again. */
+        OUTLIER_CLEARED,
+        /** Calls have begun to go to another site. */
+        FAILOVER_STARTED,
+        /** No call has gone to another site for 30 seconds. */
+        FAILOVER_ENDED
+    }
+}

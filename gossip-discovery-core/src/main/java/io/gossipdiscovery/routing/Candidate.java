@@ -1,0 +1,78 @@
+package io.gossipdiscovery.routing;
+
+import java.util.Objects;
+
+/**
+ * An instance that may get calls, with what is known about it before any call is made. An instance
+ * that is withheld on purpose is not a candidate. Immutable.
+ *
+ * @param instance what a {@link Caller} returns if it picks this candidate
+ * @param priority decides which candidates get calls first
+ * @param rank orders the candidates within a priority. The lowest rank gets calls first
+ * @param site the other site to which a call fails over if it goes to this instance. Empty if such
+ *     a call is no failover
+ * @param process any value that differs between the processes that run at one address, one after
+ *     the other. If it changes, the caller forgets the earlier calls
+ * @param apiVersion empty if the instance names none. Instances are compared only with those of the
+ *     same version, and the last instance of a version is offered even if it is ejected
+ * @param isInZone whether the instance is in a zone that the caller prefers
+ * @param <T> the type in which the caller's HTTP or RPC client describes an instance
+ */
+public record Candidate<T>(
+        T instance,
+        Priority priority,
+        int rank,
+        String site,
+        Object process,
+        String apiVersion,
+        boolean isInZone) {
+
+    /** Checks that no value is null. */
+    public Candidate {
+        Objects.requireNonNull(instance, "instance");
+        Objects.requireNonNull(priority, "priority");
+        Objects.requireNonNull(site, "site");
+        Objects.requireNonNull(process, "process");
+        Objects.requireNonNull(apiVersion, "apiVersion");
+    }
+
+    /** Returns a candidate in this site about which nothing else is known. */
+    public static <T> Candidate<T> of(T instance, Priority priority) {
+        return new Candidate<>(instance, priority, 0, "", "", "", false);
+    }
+
+    /** Returns the same candidate for another description of its instance. */
+    public <U> Candidate<U> withInstance(U instance) {
+        return new Candidate<>(instance, priority, rank, site, process, apiVersion, isInZone);
+    }
+
+    /** Returns the same candidate with another priority and rank. */
+    public Candidate<T> withPriority(Priority priority, int rank) {
+        return new Candidate<>(instance, priority, rank, site, process, apiVersion, isInZone);
+    }
+
+    /** Returns the same candidate in another site. */
+    public Candidate<T> withSite(String site) {
+        return new Candidate<>(instance, priority, rank, site, process, apiVersion, isInZone);
+    }
+
+    /** Returns the same candidate with another process. */
+    public Candidate<T> withProcess(Object process) {
+        return new Candidate<>(instance, priority, rank, site, process, apiVersion, isInZone);
+    }
+
+    /** Returns the same candidate with another API version. */
+    public Candidate<T> withApiVersion(String apiVersion) {
+        return new Candidate<>(instance, priority, rank, site, process, apiVersion, isInZone);
+    }
+
+    /** Returns the same candidate inside or outside the preferred zone. */
+    public Candidate<T> withInZone(boolean isInZone) {
+        return new Candidate<>(instance, priority, rank, site, process, apiVersion, isInZone);
+    }
+
+    /** Returns whether the two candidates share their calls equally if both are well. */
+    boolean isOnLevelOf(Candidate<?> other) {
+        return priority == other.priority && rank == other.rank && site.equals(other.site);
+    }
+}

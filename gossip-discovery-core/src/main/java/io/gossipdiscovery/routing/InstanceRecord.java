@@ -1,0 +1,161 @@
+package io.gossipdiscovery.routing;
+
+import io.gossipdiscovery.routing.CallStatistics.Outlier;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Everything that one caller knows about one process. The lock of the caller guards it. */
+final class InstanceRecord {
+    /** The statistics for people are about this many latest calls. */
+    private static final int SHOWN_CALLS = 20;
+
+    final Target target;
+    final Siblings group;
+    final Load load;
+    final OutlierDetector detector;
+    final Trust trust = new Trust();
+    final FadingCount startedCalls = new FadingCount();
+
+    /** The latest description of the instance. */
+    Candidate<?> candidate;
+
+    /**
+     * The round robin counter of the levels that begin with this instance. It is kept here because
+     * the levels are built anew for each call if the application's rules filter the instances.
+     */
+    int turn;
+
+    /** Whether the next turn of that level is an extra one, which goes to a random member. */
+    boolean insertsTurn;
+
+    /** Null unless the instance is ejected. */
+    @Nullable Ejection ejection;
+
+    /** Whether a check has confirmed the ejection. Until then, people are not told. */
+    boolean isEjectionConfirmed;
+
+    /** Whether a check of the connection is waiting or running. */
+    boolean hasCheck;
+
+    /** When the latest check has started or ended; null if there was none. */
+    @Nullable Long checkedNanos;
+
+    /** When the instance has last answered a call; null if it never has. */
+    @Nullable Long answeredNanos;
+
+    /** Whether the application's rules had left only this instance when it was last chosen. */
+    boolean isPinned;
+
+    /** Whether the instance is no longer a candidate. Calls that end later do not count. */
+    boolean isGone;
+
+    private long outlierSinceNanos;
+    private int shownCalls;
+
+    /** One bit for each of the latest calls. The lowest bit is the last call. */
+    private int failedBits;
+
+    private int declinedBits;
+
+    private int slowBits;
+
+    InstanceRecord(Target target, Candidate<?> candidate, Siblings group) {
+        this.target = target;
+        this.candidate = candidate;
+        this.group = group;
+        this.load = new Load(group);
+        this.detector = new OutlierDetector(group);
+    }
+
+    void end(Call<?> call, Outcome outcome, long nowNanos) {
+        long duration = Math.max(0, nowNanos - call.startNanos);
+        boolean isSuccess = outcome == Outcome.SUCCESS;
+        boolean isSlow = isSuccess ? group.isSlow(duration) : outcome.isUnanswered();
+        if (!detector.isOutlier()) {
+            outlierSinceNanos = nowNanos;
+        }
+        // If the rules have left only this instance, its siblings get other requests, such as those
+        // of
+        // other sessions. That they decline fewer of those says nothing.
+        if (!call.isPinned || outcome != Outcome.DECLINED) {
+            detector.add(isSuccess, isSlow, nowNanos);
+        }
+        load.end(call, outcome, nowNanos);
+        if (isSuccess) {
+            group.addSuccess(duration, nowNanos);
+        }
+        if (outcome != Outcome.ABANDONED) {
+            group.faultsInARow = outcome.isFault() ? group.faultsInARow + 1 : 0;
+            trust.add(group.faultsInARow, nowNanos);
+        }
+        if (!outcome.isFault() && !outcome.isUnanswered()) {
+            trust.addAnswer(!isSuccess);
+        }
+        int mask = (1 << SHOWN_CALLS) - 1;
+        failedBits = (failedBits << 1 | (isSuccess ? 0 : 1)) & mask;
+        declinedBits = (declinedBits << 1 | (outcome == Outcome.DECLINED ? 1 : 0)) & mask;
+        slowBits = (slowBits << 1 | (isSlow ? 1 : 0)) & mask;
+        shownCalls = Math.min(shownCalls + 1, SHOWN_CALLS);
+    }
+
+    boolean hasAnsweredSince(long nanos) {
+        return answeredNanos != null && answeredNanos - nanos > 0;
+    }
+
+    /**
+     * Describes the latest calls.
+     *
+     * @param all the records of the service
+     * @param allCalls the recent calls to all of them
+     */
+    CallStatistics statistics(Collection<InstanceRecord> all, double allCalls, long nowNanos) {
+        return new CallStatistics(
+                allCalls > 0 ? Math.min(1, startedCalls.at(nowNanos) / allCalls) : 0,
+                load.running(nowNanos),
+                Duration.ofNanos(load.averageNanos()),
+                shownCalls,
+                Integer.bitCount(failedBits & ~declinedBits),
+                outlier(all));
+    }
+
+    Optional<Outlier> outlier(Collection<InstanceRecord> all) {
+        if (!detector.isOutlier()) {
+            return Optional.empty();
+        }
+        List<InstanceRecord> siblings =
+                all.stream().filter(it -> it != this && it.group == group).toList();
+        boolean isSlow = Integer.bitCount(slowBits) > Integer.bitCount(failedBits & ~slowBits);
+        return siblings.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Outlier(isSlow, outlierSinceNanos, compare(isSlow, siblings)));
+    }
+
+    private String compare(boolean isSlow, List<InstanceRecord> siblings) {
+        if (isSlow) {
+            return "%d of its last %d calls took longer than %s or timed out; on the others, %d of %d"
+                    .formatted(
+                            Integer.bitCount(slowBits),
+                            shownCalls,
+                            text(group.slowNanos()),
+                            siblings.stream().mapToInt(it -> Integer.bitCount(it.slowBits)).sum(),
+                            siblings.stream().mapToInt(it -> it.shownCalls).sum());
+        }
+        return "%d of its last %d calls failed or were declined; on the others, %d of %d"
+                .formatted(
+                        Integer.bitCount(failedBits),
+                        shownCalls,
+                        siblings.stream().mapToInt(it -> Integer.bitCount(it.failedBits)).sum(),
+                        siblings.stream().mapToInt(it -> it.shownCalls).sum());
+    }
+
+    private static String text(double nanos) {
+        long millis = Math.max(1, Math.round(nanos / 1e6));
+        return millis < 1000 ? millis + " ms" : String.format(Locale.ROOT, "%.1f s", millis / 1e3);
+    }
+}

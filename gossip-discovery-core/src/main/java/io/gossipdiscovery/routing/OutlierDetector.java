@@ -1,0 +1,135 @@
+package io.gossipdiscovery.routing;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Collects evidence that an instance has more bad calls than its siblings. A call is bad unless it
+ * succeeds within four times the usual duration. Not thread-safe.
+ *
+ * <p>The method is the CUSUM test (Page, 1954). Each call adds the logarithm of a likelihood ratio:
+ * how much more likely its outcome is if the instance spoils a third of its calls than if it is
+ * like its siblings. So a bad call weighs much if bad calls are rare, and little if they are
+ * common.
+ *
+ * <p>There are two sums. The <em>suspicion</em> reacts to each call and fades quickly, because it
+ * only moves calls to a sibling. The <em>evidence</em> decides whether people are told, and needs
+ * far more before it does.
+ */
+final class OutlierDetector {
+    /** The test looks for an instance that spoils this part of its calls. */
+    private static final double EXTRA_BAD_SHARE = 1 / 3.0;
+
+    /** The counts of an instance cover about this many of its latest calls. */
+    private static final double MEMORY = 200;
+
+    /** Before any call is known, this part of the calls is assumed to be bad. */
+    private static final double PRIOR_BAD_SHARE = 0.2;
+
+    /** The suspicion stops growing at this value, so that a healed instance returns in a minute. */
+    private static final double MAX_SUSPICION = 7;
+
+    /** Calls that are only slow raise the suspicion to at most this value. */
+    private static final double MAX_SUSPICION_IF_SLOW = 3;
+
+    /** In this time, the suspicion falls by one. */
+    private static final double FADE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /**
+     * All calls in this time count as one piece of evidence, because the calls of a burst fail
+     * together.
+     */
+    private static final long EVIDENCE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** Above this evidence, an instance is an outlier. It stays one down to half of it. */
+    private static final double OUTLIER_EVIDENCE = 20;
+
+    /** The evidence stops growing at this value, so that a healed instance is cleared soon. */
+    private static final double MAX_EVIDENCE = 24;
+
+    /** A smaller count of recent calls is a rounding error. */
+    private static final double MIN_RECENT_CALLS = 1e-6;
+
+    private final Siblings group;
+    private final FadingCount recentCalls = new FadingCount();
+    private final FadingCount recentBadCalls = new FadingCount();
+    private double calls;
+    private double badCalls;
+    private double suspicion;
+    private long suspicionNanos;
+    private double evidence;
+    private long evidenceNanos;
+    private double intervalCalls;
+    private double intervalBadCalls;
+    private boolean isOutlier;
+
+    OutlierDetector(Siblings group) {
+        this.group = group;
+    }
+
+    double suspicion(long nowNanos) {
+        return Math.max(0, suspicion - Math.max(0, nowNanos - suspicionNanos) / FADE_NANOS);
+    }
+
+    boolean isOutlier() {
+        return isOutlier;
+    }
+
+    void add(boolean isSuccess, boolean isSlow, long nowNanos) {
+        boolean isBad = !isSuccess || isSlow;
+        double siblingCalls = Math.max(0, group.calls - calls);
+        double usualBadShare = (group.badCalls - badCalls + PRIOR_BAD_SHARE) / (siblingCalls + 1);
+
+        double before = suspicion(nowNanos);
+        double limit = Math.max(before, isSuccess ? MAX_SUSPICION_IF_SLOW : MAX_SUSPICION);
+        suspicion = Math.max(0, Math.min(before + logRatio(isBad, usualBadShare), limit));
+        suspicionNanos = nowNanos;
+
+        intervalCalls++;
+        intervalBadCalls += isBad ? 1 : 0;
+        if (siblingCalls < 1) {
+            evidence = 0; // there is nobody to differ from
+        } else if (calls == 0 || nowNanos - evidenceNanos >= EVIDENCE_INTERVAL_NANOS) {
+            // If all instances begin to fail at once, the long-term share is too low for a while.
+            double badShare = Math.max(usualBadShare, recentBadShareOfSiblings(nowNanos));
+            double bad = intervalBadCalls / intervalCalls;
+            double average = bad * logRatio(true, badShare) + (1 - bad) * logRatio(false, badShare);
+            evidence = Math.max(0, Math.min(evidence + average, MAX_EVIDENCE));
+            evidenceNanos = nowNanos;
+            intervalCalls = 0;
+            intervalBadCalls = 0;
+        }
+        isOutlier = evidence > (isOutlier ? OUTLIER_EVIDENCE / 2 : OUTLIER_EVIDENCE);
+        count(isBad, nowNanos);
+    }
+
+    private static double logRatio(boolean isBad, double badShare) {
+        return Math.log(1 - EXTRA_BAD_SHARE + (isBad ? EXTRA_BAD_SHARE / badShare : 0));
+    }
+
+    private double recentBadShareOfSiblings(long nowNanos) {
+        double all = group.recentCalls.at(nowNanos) - recentCalls.at(nowNanos);
+        double bad = group.recentBadCalls.at(nowNanos) - recentBadCalls.at(nowNanos);
+        return all < MIN_RECENT_CALLS ? 0 : Math.min(1, bad / all);
+    }
+
+    private void count(boolean isBad, long nowNanos) {
+        double moreCalls = 1 - calls / MEMORY;
+        double moreBadCalls = (isBad ? 1 : 0) - badCalls / MEMORY;
+        calls += moreCalls;
+        badCalls += moreBadCalls;
+        group.calls += moreCalls;
+        group.badCalls += moreBadCalls;
+        recentCalls.increment(nowNanos);
+        group.recentCalls.increment(nowNanos);
+        if (isBad) {
+            recentBadCalls.increment(nowNanos);
+            group.recentBadCalls.increment(nowNanos);
+        }
+    }
+
+    /** Takes the counts of an instance that has gone out of those of its group. */
+    void leaveGroup() {
+        group.calls -= calls;
+        group.badCalls = Math.max(0, group.badCalls - badCalls);
+    }
+}

@@ -1,0 +1,14 @@
+package io.gossipdiscovery.routing;
+
+/** The order in which the instances of a service get calls. */
+public enum Priority {
+    /** The instance runs in this site, and nothing is known against it. */
+    HEALTHY,
+    /**
+     * The instance gets calls if there are too few healthy ones, or if those fail. It runs in
+     * another site, or the other registry of a migration does not list it yet.
+     */
+    STANDBY,
+    /** The instance is in doubt, and gets calls only if all others are missing or fail. */
+    LAST_RESORT
+}

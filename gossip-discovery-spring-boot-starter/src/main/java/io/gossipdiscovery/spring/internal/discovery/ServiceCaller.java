@@ -1,0 +1,203 @@
+package io.gossipdiscovery.spring.internal.discovery;
+
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.routing.Caller;
+import io.gossipdiscovery.routing.Candidate;
+import io.gossipdiscovery.routing.FailOver;
+import io.gossipdiscovery.routing.Priority;
+import io.gossipdiscovery.routing.Route;
+import io.gossipdiscovery.routing.Router;
+import io.gossipdiscovery.routing.Target;
+import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
+import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.Choice;
+import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.LoadBalancer;
+import io.gossipdiscovery.spring.spi.CallSecurity;
+import io.gossipdiscovery.spring.spi.Candidates;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.cloud.client.ServiceInstance;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+
+/**
+ * The core's {@link Caller} for one service that this application calls. This class keeps it
+ * supplied with the instances, in Spring Cloud's type. Thread-safe.
+ */
+public final class ServiceCaller {
+    private static final Logger log = LoggerFactory.getLogger(ServiceCaller.class);
+
+    /** The metadata keys that Spring Cloud LoadBalancer's own filters read. */
+    private static final String API_VERSION = "API_VERSION";
+
+    private static final String ZONE = "zone";
+
+    private final String service;
+    private final Router router;
+    private final @Nullable CallSecurity security;
+    private final Caller<ServiceInstance> caller;
+
+    /** What the latest candidates were made from: a route, another list, or merged candidates. */
+    private volatile @Nullable Object source;
+
+    private @Nullable String zone;
+    private Candidates candidates = new Candidates(List.of(), 1);
+    private boolean lacksTls;
+
+    /**
+     * The instances of a client other than ours, and the route that may add other sites to them.
+     */
+    private record OtherList(List<ServiceInstance> instances, Route route) {}
+
+    /**
+     * Creates a caller that knows no instance yet.
+     *
+     * @param router has the application's filters
+     * @param security null unless an extension secures the calls
+     */
+    public ServiceCaller(
+            String service, Router router, LoadBalancer settings, @Nullable CallSecurity security) {
+        this.service = service;
+        this.security = security;
+        this.router =
+                security == null
+                        ? router
+                        : router.withFilter(it -> new GossipServiceInstance(it).isSecure());
+        this.caller =
+                new Caller<>(
+                        this::targetOf,
+                        () -> ThreadLocalRandom.current().nextDouble(),
+                        settings.ejectionTime(),
+                        settings.choice() == Choice.ADAPTIVE);
+    }
+
+    /** Returns the name as the application has written it. It may include a site. */
+    public String service() {
+        return service;
+    }
+
+    public Caller<ServiceInstance> caller() {
+        return caller;
+    }
+
+    /** Returns the address of an instance, even if an extension has wrapped it. */
+    public Target targetOf(ServiceInstance instance) {
+        ServiceInstance listed = security == null ? instance : security.unwrap(instance);
+        return new Target(Objects.requireNonNullElse(listed.getHost(), ""), listed.getPort());
+    }
+
+    /** Makes the caller prefer the instances of a zone. */
+    public synchronized void preferZone(@Nullable String zone) {
+        this.zone = zone;
+        update(candidates);
+    }
+
+    /** Takes the instances that gossip knows. Returns false if it knows none that can be called. */
+    public boolean useGossip(Catalog catalog) {
+        Route route = router.route(catalog, service);
+        if (source != route) {
+            synchronized (this) {
+                if (source != route) {
+                    update(new Candidates(candidatesOf(route), route.needed()));
+                    warnIfTlsIsMissing(route, catalog);
+                    source = route;
+                }
+            }
+        }
+        return !route.candidates().isEmpty();
+    }
+
+    /**
+     * Takes the list of another client, such as the fixed addresses from the settings. Other sites
+     * stand by for them, as they do for the instances of gossip.
+     */
+    public synchronized void useOther(List<ServiceInstance> listed, Catalog catalog) {
+        OtherList latest = new OtherList(listed, router.route(catalog, service));
+        if (latest.equals(source)) {
+            return;
+        }
+        List<Candidate<ServiceInstance>> all = new ArrayList<>();
+        listed.stream()
+                .filter(it -> !ServiceInstances.isRemote(it) || latest.route.candidates().isEmpty())
+                .forEach(it -> all.add(Candidate.of(it, Priority.HEALTHY)));
+        if (!listed.isEmpty()) {
+            candidatesOf(latest.route).stream()
+                    .filter(it -> !it.site().isEmpty() || isListedImport(it.instance(), listed))
+                    .forEach(all::add);
+        }
+        update(new Candidates(all, 1));
+        source = new OtherList(List.copyOf(listed), latest.route);
+    }
+
+    private static boolean isListedImport(ServiceInstance instance, List<ServiceInstance> listed) {
+        return ServiceInstances.isRemote(instance) && listed.contains(instance);
+    }
+
+    /** Takes the instances of both registries of a migration. */
+    public synchronized void useMerged(Candidates merged) {
+        if (!merged.equals(source)) {
+            update(merged);
+            source = merged;
+        }
+    }
+
+    private List<Candidate<ServiceInstance>> candidatesOf(Route route) {
+        return route.candidates(it -> GossipServiceInstance.of(service, it));
+    }
+
+    private void update(Candidates latest) {
+        candidates = latest;
+        caller.update(
+                latest.all().stream()
+                        .filter(it -> it.instance().getPort() != 0)
+                        .filter(it -> security == null || it.instance().isSecure())
+                        .map(this::withMetadata)
+                        .toList(),
+                latest.needed(),
+                System.nanoTime());
+    }
+
+    private Candidate<ServiceInstance> withMetadata(Candidate<ServiceInstance> candidate) {
+        Map<String, String> metadata =
+                Objects.requireNonNullElse(candidate.instance().getMetadata(), Map.of());
+        return candidate
+                .withApiVersion(Objects.requireNonNullElse(metadata.get(API_VERSION), ""))
+                .withInZone(zone != null && zone.equalsIgnoreCase(metadata.get(ZONE)));
+    }
+
+    private void warnIfTlsIsMissing(Route route, Catalog catalog) {
+        boolean lackedTls = lacksTls;
+        lacksTls =
+                security != null
+                        && route.candidates().isEmpty()
+                        && catalog.all(service).stream()
+                                .anyMatch(
+                                        it -> !new GossipServiceInstance(it.instance()).isSecure());
+        if (lacksTls && !lackedTls) {
+            log.warn(
+                    "Calls to {} fail, because its instances have no TLS, and gossip.discovery.security.verify demands TLS for each load-balanced call",
+                    service);
+        }
+    }
+
+    /** Returns which of gossip's instances get the calls, and why the others do not. */
+    public Route route(Catalog catalog, long nowNanos) {
+        Route route = router.route(catalog, service);
+        if (!(source instanceof Route)) {
+            return route; // the caller has instances that gossip does not know
+        }
+        useGossip(catalog);
+        return caller.explain(route, nowNanos);
+    }
+
+    /** Returns the calls that go to other sites, whichever registry lists the local instances. */
+    public Optional<FailOver> failOver(Catalog catalog, long nowNanos) {
+        return caller.explain(route(catalog, nowNanos), nowNanos).failOver();
+    }
+}

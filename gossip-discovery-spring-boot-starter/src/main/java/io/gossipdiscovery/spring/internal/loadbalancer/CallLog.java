@@ -1,0 +1,144 @@
+package io.gossipdiscovery.spring.internal.loadbalancer;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.diagnostics.HistoryEntry;
+import io.gossipdiscovery.diagnostics.HistoryEntry.Kind;
+import io.gossipdiscovery.routing.CallerEvent;
+import io.gossipdiscovery.routing.ConnectionFailure;
+import io.gossipdiscovery.routing.Target;
+import io.gossipdiscovery.spring.internal.discovery.EventMember;
+import io.gossipdiscovery.spring.node.GossipNode;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.spi.LoggingEventBuilder;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+
+/**
+ * Passes on what the calls to one service have shown: to the log, to the node's history, and to the
+ * failure detector. Thread-safe.
+ */
+public final class CallLog {
+    private static final Logger log = LoggerFactory.getLogger(CallLog.class);
+
+    /** The minimum time between two probes that timeouts of calls start. */
+    private static final long PROBE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final GossipNode node;
+    private final String service;
+    private final AtomicLong probedNanos = new AtomicLong(System.nanoTime() - PROBE_INTERVAL_NANOS);
+
+    public CallLog(GossipNode node, String service) {
+        this.node = node;
+        this.service = service;
+    }
+
+    void add(CallerEvent event) {
+        Optional<CatalogEntry> entry = find(event.target());
+        String name =
+                entry.map(it -> it.instance().qualifiedService() + "/" + it.instance().id())
+                        .orElse(service);
+        LoggingEventBuilder line = log.atInfo().addKeyValue("instance", name);
+        if (entry.isPresent()) {
+            line =
+                    line.addKeyValue(
+                            entry.get().site().isEmpty() ? "member" : "site",
+                            EventMember.where(entry.get()));
+        }
+        switch (event.kind()) {
+            case EJECTED -> {
+                ConnectionFailure failure = ConnectionFailure.valueOf(event.text());
+                line.addKeyValue("failure", failure)
+                        .log(
+                                "Ejected {} at {}, because {}. It gets calls again as soon as a check can connect to it",
+                                name,
+                                event.target(),
+                                text(failure));
+                entry.ifPresent(
+                        it -> node.running().ifPresent(running -> ejected(running, it, failure)));
+            }
+            case OUTLIER_FOUND -> {
+                line.log("Avoiding {} at {}: {}", name, event.target(), event.text());
+                entry.ifPresent(
+                        it ->
+                                node.running()
+                                        .ifPresent(
+                                                running ->
+                                                        addToHistory(
+                                                                running,
+                                                                it,
+                                                                Kind.AVOIDED,
+                                                                event.text())));
+            }
+            case OUTLIER_CLEARED -> line.log("No longer avoiding {} at {}", name, event.target());
+            case FAILOVER_STARTED ->
+                    log.warn("Calls to {} leave this site: {}", service, event.text());
+            case FAILOVER_ENDED -> log.info("Calls to {} no longer leave this site", service);
+        }
+    }
+
+    private static String text(ConnectionFailure failure) {
+        return switch (failure) {
+            case REFUSED -> "the connection was refused, or there is no route to its host";
+            case TIMED_OUT -> "the connection timed out";
+            case UNKNOWN_HOST -> "its host name is unknown";
+            case TLS -> "the TLS handshake failed";
+            case BROKEN -> "the connection broke";
+        };
+    }
+
+    /**
+     * Probes the node of an instance that could not be called, because that node may be dead.
+     * Unless the connection timed out, also tells the node by UDP, in case it is alive but has
+     * registered a wrong address.
+     */
+    private static void ejected(
+            GossipDiscovery running, CatalogEntry entry, ConnectionFailure failure) {
+        addToHistory(running, entry, Kind.EJECTED, failure.name());
+        // The node of an import is a link node, which has no part in the call.
+        if (entry.site().isEmpty()) {
+            running.checkNow(entry.node().address());
+            if (failure != ConnectionFailure.TIMED_OUT) {
+                running.diagnostics().reportUnreachable(entry.node(), entry.instance());
+            }
+        }
+    }
+
+    private static void addToHistory(
+            GossipDiscovery running, CatalogEntry entry, Kind kind, String detail) {
+        Instant now = Instant.ofEpochMilli(System.currentTimeMillis());
+        EventMember.of(running, entry)
+                .map(member -> new HistoryEntry(now, kind, member).withDetail(detail))
+                .ifPresent(running.diagnostics()::addToHistory);
+    }
+
+    /** If an instance has not answered in time, its process may be frozen. A probe finds out. */
+    void timedOut(Target target, long nowNanos) {
+        long last = probedNanos.get();
+        if (nowNanos - last >= PROBE_INTERVAL_NANOS && probedNanos.compareAndSet(last, nowNanos)) {
+            find(target)
+                    .filter(entry -> entry.site().isEmpty())
+                    .ifPresent(
+                            entry ->
+                                    node.running()
+                                            .ifPresent(it -> it.checkNow(entry.node().address())));
+        }
+    }
+
+    /** Returns empty if the instance has gone, or comes from another registry. */
+    private Optional<CatalogEntry> find(Target target) {
+        Catalog catalog = node.catalog();
+        return Stream.of(catalog.all(service), catalog.lost(service), catalog.remote(service))
+                .flatMap(List::stream)
+                .filter(entry -> Target.of(entry.instance()).equals(target))
+                .findFirst();
+    }
+}

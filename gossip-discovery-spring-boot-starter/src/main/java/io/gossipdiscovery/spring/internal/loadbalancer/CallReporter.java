@@ -1,0 +1,194 @@
+package io.gossipdiscovery.spring.internal.loadbalancer;
+
+import io.gossipdiscovery.routing.Call;
+import io.gossipdiscovery.routing.Caller;
+import io.gossipdiscovery.routing.ConnectionFailure;
+import io.gossipdiscovery.routing.Outcome;
+import io.gossipdiscovery.routing.Target;
+import io.gossipdiscovery.spring.internal.discovery.ServiceCaller;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.CompletionContext;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerLifecycle;
+import org.springframework.cloud.client.loadbalancer.Request;
+import org.springframework.cloud.client.loadbalancer.RequestData;
+import org.springframework.cloud.client.loadbalancer.Response;
+import org.springframework.cloud.client.loadbalancer.ResponseData;
+import org.springframework.cloud.client.loadbalancer.RetryableRequestContext;
+import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.client.ClientHttpResponse;
+import org.springframework.util.ClassUtils;
+import org.springframework.web.servlet.function.ServerResponse;
+
+import java.net.URI;
+import java.util.Objects;
+
+/**
+ * Tells the {@link Caller} of one service when each call starts and how it ends, and does what the
+ * caller asks for in return. Runs on the threads that make the calls, and never blocks them.
+ */
+public final class CallReporter implements LoadBalancerLifecycle<Object, Object, ServiceInstance> {
+    private static final boolean HAS_WEB_MVC =
+            ClassUtils.isPresent(
+                    "org.springframework.web.servlet.function.ServerResponse",
+                    CallReporter.class.getClassLoader());
+
+    private final ServiceCaller service;
+    private final Caller<ServiceInstance> caller;
+    private final ConnectionCheck check;
+    private final CallLog log;
+    private final @Nullable Resender resender;
+    private final LoadBalancerClientFactory loadBalancers;
+    private final RunningCalls running = new RunningCalls();
+
+    /**
+     * Creates the reporter for one service.
+     *
+     * @param resender null if no request is sent again
+     */
+    public CallReporter(
+            ServiceCaller service,
+            ConnectionCheck check,
+            CallLog log,
+            @Nullable Resender resender,
+            LoadBalancerClientFactory loadBalancers) {
+        this.service = service;
+        this.caller = service.caller();
+        this.check = check;
+        this.log = log;
+        this.resender = resender;
+        this.loadBalancers = loadBalancers;
+    }
+
+    @Override
+    @SuppressWarnings("rawtypes")
+    public boolean supports(Class requestContext, Class response, Class serverType) {
+        return ServiceInstance.class == serverType;
+    }
+
+    @Override
+    public void onStart(Request<Object> request) {}
+
+    @Override
+    public void onStartRequest(
+            Request<Object> request, @Nullable Response<ServiceInstance> chosen) {
+        // With Spring's retry, Feign also reports a start if there is no instance.
+        ServiceInstance instance = chosen == null ? null : chosen.getServer();
+        if (instance == null) {
+            return;
+        }
+        long now = System.nanoTime();
+        GatewayAttempts.add(
+                new GatewayAttempts.Attempt(
+                        service.service(), loadBalancers, this, request, instance),
+                service.targetOf(instance));
+        if (isWebSocket(request)) {
+            // It ends when the user leaves, and a gateway does not report that it could not
+            // connect.
+            caller.requestCheck(instance, now);
+        } else {
+            running.put(request, caller.start(instance, now));
+        }
+        follow(now);
+    }
+
+    @Override
+    public void onComplete(CompletionContext<Object, ServiceInstance, Object> completion) {
+        Request<Object> request = completion.getLoadBalancerRequest();
+        Throwable exception = completion.getThrowable();
+        if (exception == null) {
+            answered(request, completion.getClientResponse());
+        } else {
+            failed(request, exception);
+        }
+    }
+
+    /** Takes an attempt that has got a response, in any of the forms in which clients report it. */
+    void answered(@Nullable Request<?> request, @Nullable Object response) {
+        if (response instanceof ClientHttpResponse) {
+            // Spring passes it on only if reading its status has failed. HttpURLConnection waits
+            // for the answer to a POST only then.
+            end(request, Outcome.TIMEOUT);
+        } else if (response instanceof ResponseData data && data.getHttpStatus() != null) {
+            end(request, Outcome.ofHttpStatus(data.getHttpStatus().value()));
+        } else if (HAS_WEB_MVC && response instanceof ServerResponse ofGateway) {
+            end(request, Outcome.ofHttpStatus(ofGateway.statusCode().value()));
+        } else {
+            end(request, Outcome.SUCCESS);
+        }
+    }
+
+    /** Ends the latest call of a request, unless its end is known already. */
+    void end(@Nullable Request<?> request, Outcome outcome) {
+        Call<ServiceInstance> call = running.remove(request);
+        if (call != null) {
+            end(call, outcome);
+        }
+    }
+
+    private void end(Call<ServiceInstance> call, Outcome outcome) {
+        long now = System.nanoTime();
+        call.end(outcome, now);
+        if (outcome == Outcome.TIMEOUT) {
+            log.timedOut(service.targetOf(call.instance()), now);
+        }
+        follow(now);
+    }
+
+    /** Takes an attempt that has ended with an exception. */
+    void failed(@Nullable Request<Object> request, Throwable exception) {
+        Call<ServiceInstance> call = running.remove(request);
+        if (call == null || request == null) {
+            return;
+        }
+        ServiceInstance called = call.instance();
+        ConnectionFailure failure =
+                ClientExceptions.failureOf(
+                                exception, called, GatewayAttempts.urlOf(request) != null)
+                        .orElse(null);
+        if (failure == null || failure == ConnectionFailure.TLS && !usesTls(called, request)) {
+            end(call, ClientExceptions.outcomeOf(exception));
+            return;
+        }
+        long now = System.nanoTime();
+        call.end(failure, now);
+        follow(now);
+        boolean hasSpringRetry = request.getContext() instanceof RetryableRequestContext;
+        if (resender != null && failure != ConnectionFailure.BROKEN && !hasSpringRetry) {
+            Target failed = service.targetOf(called);
+            resender.addFailedConnection(exception, failed);
+        }
+    }
+
+    /** Starts the checks that the caller asks for, and logs its events. */
+    void follow(long nowNanos) {
+        for (Caller.Check due : caller.startChecks(nowNanos)) {
+            check.start(service.service(), due.target(), due.seen())
+                    .thenAccept(
+                            failure -> {
+                                long now = System.nanoTime();
+                                caller.checked(due, failure, now);
+                                follow(now);
+                            });
+        }
+        caller.takeEvents().forEach(log::add);
+    }
+
+    /** If the call was made without TLS, a failure of TLS is about the target of a redirect. */
+    private static boolean usesTls(ServiceInstance called, Request<Object> request) {
+        RequestData data = GatewayAttempts.dataOf(request);
+        if (called.isSecure() || data == null) {
+            return called.isSecure();
+        }
+        URI url = Objects.requireNonNullElse(GatewayAttempts.urlOf(request), data.getUrl());
+        return "https".equalsIgnoreCase(url.getScheme());
+    }
+
+    private static boolean isWebSocket(Request<?> request) {
+        RequestData data = GatewayAttempts.dataOf(request);
+        HttpHeaders headers = data == null ? null : data.getHeaders();
+        return headers != null && "websocket".equalsIgnoreCase(headers.getUpgrade());
+    }
+}

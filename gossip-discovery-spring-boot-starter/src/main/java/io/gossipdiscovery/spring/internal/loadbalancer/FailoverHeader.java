@@ -1,0 +1,117 @@
+package io.gossipdiscovery.spring.internal.loadbalancer;
+
+import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerRequestTransformer;
+import org.springframework.cloud.client.loadbalancer.Request;
+import org.springframework.cloud.client.loadbalancer.RequestData;
+import org.springframework.cloud.client.loadbalancer.reactive.LoadBalancerClientRequestTransformer;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpRequest;
+import org.springframework.http.client.support.HttpRequestWrapper;
+import org.springframework.util.ClassUtils;
+import org.springframework.web.context.request.RequestContextHolder;
+import org.springframework.web.context.request.ServletRequestAttributes;
+import org.springframework.web.reactive.function.client.ClientRequest;
+
+import reactor.util.context.ContextView;
+
+/**
+ * Keeps calls from circling between sites. A call to another site has a header with the name of its
+ * service. While an application serves such a request, its own calls to that service stay in its
+ * site. So an ingress cannot send the call on, even if it forwards to the plain name.
+ */
+public final class FailoverHeader {
+    static final String NAME = "Gossip-Failover";
+
+    private static final boolean HAS_SERVLETS =
+            ClassUtils.isPresent(
+                            "jakarta.servlet.ServletRequest", FailoverHeader.class.getClassLoader())
+                    && ClassUtils.isPresent(
+                            "org.springframework.web.context.request.RequestContextHolder",
+                            FailoverHeader.class.getClassLoader());
+
+    private FailoverHeader() {}
+
+    /** Returns the value for a call to an instance, or null if the call needs no header. */
+    static @Nullable String valueFor(@Nullable ServiceInstance instance) {
+        return instance != null && ServiceInstances.isRemote(instance)
+                ? ServiceInstances.plainService(instance)
+                : null;
+    }
+
+    /** Returns the headers for a call to an instance. Does not change the given ones. */
+    static HttpHeaders addTo(HttpHeaders headers, @Nullable ServiceInstance instance) {
+        String value = valueFor(instance);
+        if (value == null) {
+            return headers;
+        }
+        HttpHeaders copy = new HttpHeaders();
+        headers.forEach(copy::addAll);
+        copy.set(NAME, value);
+        return copy;
+    }
+
+    /** Returns whether an outgoing request has the header, as it does in a gateway. */
+    static boolean isOn(Request<?> request, String service) {
+        RequestData data = GatewayAttempts.dataOf(request);
+        HttpHeaders headers = data == null ? null : data.getHeaders();
+        return headers != null && service.equalsIgnoreCase(headers.getFirst(NAME));
+    }
+
+    /** Returns whether this thread serves a call to the service that has come from another site. */
+    static boolean hasArrived(String service) {
+        return HAS_SERVLETS && service.equalsIgnoreCase(Servlets.header());
+    }
+
+    /** Does the same as {@link #hasArrived(String)} for a call that may be made by WebFlux. */
+    static boolean hasArrived(String service, ContextView context) {
+        return service.equalsIgnoreCase(IncomingRequest.failoverHeader(context))
+                || hasArrived(service);
+    }
+
+    /** A class of its own, so that it is only loaded if the servlet API is there. */
+    private static final class Servlets {
+        static @Nullable String header() {
+            try {
+                return RequestContextHolder.getRequestAttributes()
+                                instanceof ServletRequestAttributes it
+                        ? it.getRequest().getHeader(NAME)
+                        : null;
+            } catch (IllegalStateException e) {
+                return null; // this thread has inherited a request that has already ended
+            }
+        }
+    }
+
+    /** Adds the header to the calls of {@code RestTemplate} and {@code RestClient}. */
+    public static final class ForRestClient implements LoadBalancerRequestTransformer {
+        @Override
+        public HttpRequest transformRequest(
+                HttpRequest request, @Nullable ServiceInstance instance) {
+            if (valueFor(instance) == null) {
+                return request;
+            }
+            HttpHeaders headers = addTo(request.getHeaders(), instance);
+            return new HttpRequestWrapper(request) {
+                @Override
+                public HttpHeaders getHeaders() {
+                    return headers;
+                }
+            };
+        }
+    }
+
+    /** Adds the header to the calls of {@code WebClient}. */
+    public static final class ForWebClient implements LoadBalancerClientRequestTransformer {
+        @Override
+        public ClientRequest transformRequest(ClientRequest request, ServiceInstance instance) {
+            String value = valueFor(instance);
+            return value == null
+                    ? request
+                    : ClientRequest.from(request).headers(it -> it.set(NAME, value)).build();
+        }
+    }
+}

@@ -1,0 +1,165 @@
+package io.gossipdiscovery.spring.internal.loadbalancer;
+
+import io.gossipdiscovery.routing.Caller;
+import io.gossipdiscovery.routing.Offer;
+import io.gossipdiscovery.routing.Target;
+import io.gossipdiscovery.spring.internal.discovery.ServiceCaller;
+import io.gossipdiscovery.spring.internal.loadbalancer.InstanceLookup.Query;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.Request;
+import org.springframework.cloud.client.loadbalancer.RetryableRequestContext;
+import org.springframework.cloud.loadbalancer.config.LoadBalancerZoneConfig;
+import org.springframework.cloud.loadbalancer.core.CachingServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.DelegatingServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.DiscoveryClientServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.RetryAwareServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.ZonePreferenceServiceInstanceListSupplier;
+
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.util.context.ContextView;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Shortens the list of the application's suppliers to the one instance that gets the call. Spring's
+ * round robin then takes that one. So hints, API versions, sticky sessions and weights decide
+ * first, as they do without us, and the {@link Caller} chooses among what they leave. Thread-safe.
+ */
+final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
+    private final ServiceCaller service;
+    private final InstanceLookup lookup;
+    private final CallReporter reporter;
+
+    /** The application's suppliers, without the outer ones whose work the caller does itself. */
+    private final ServiceInstanceListSupplier rules;
+
+    /** Null until a look-up has shown that there are no rules, and only our client behind them. */
+    private volatile @Nullable Mono<Void> updateWithoutRules;
+
+    /** One choice, and what is known about its request. */
+    private record Question(Request<?> request, List<Target> tried, boolean staysInSite) {}
+
+    GossipLoadBalancer(
+            ServiceInstanceListSupplier supplier,
+            ServiceCaller service,
+            InstanceLookup lookup,
+            CallReporter reporter,
+            LoadBalancerZoneConfig zone) {
+        super(supplier);
+        this.service = service;
+        this.lookup = lookup;
+        this.reporter = reporter;
+        ServiceInstanceListSupplier inner = supplier;
+        // Exact classes are compared, because a subclass may have rules of its own.
+        while (inner.getClass() == RetryAwareServiceInstanceListSupplier.class
+                || inner.getClass() == CachingServiceInstanceListSupplier.class
+                || inner.getClass() == ZonePreferenceServiceInstanceListSupplier.class) {
+            if (inner instanceof ZonePreferenceServiceInstanceListSupplier) {
+                service.preferZone(zone.getZone());
+            }
+            inner = ((DelegatingServiceInstanceListSupplier) inner).getDelegate();
+        }
+        this.rules = inner;
+    }
+
+    @Override
+    public Flux<List<ServiceInstance>> get() {
+        return delegate.get();
+    }
+
+    @Override
+    @SuppressWarnings("rawtypes")
+    public Flux<List<ServiceInstance>> get(Request request) {
+        Target resent = Resender.failedTarget();
+        return Mono.deferContextual(context -> choose(question(request, resent, context))).flux();
+    }
+
+    private Question question(Request<?> request, @Nullable Target resent, ContextView context) {
+        List<Target> tried = new ArrayList<>(GatewayAttempts.tried(request));
+        if (resent != null) {
+            tried.add(resent);
+        }
+        if (request.getContext() instanceof RetryableRequestContext retry
+                && retry.getPreviousServiceInstance() != null) {
+            tried.add(service.targetOf(retry.getPreviousServiceInstance()));
+        }
+        WebClientAttempt attempt = context.getOrDefault(WebClientAttempt.class, null);
+        if (attempt != null) {
+            attempt.chooses(request, reporter);
+            tried.addAll(attempt.tried());
+        }
+        boolean staysInSite =
+                lookup.hasOtherSites()
+                        && (FailoverHeader.isOn(request, service.service())
+                                || FailoverHeader.hasArrived(service.service(), context));
+        return new Question(request, tried, staysInSite);
+    }
+
+    private Mono<List<ServiceInstance>> choose(Question question) {
+        Mono<Void> update = updateWithoutRules;
+        Mono<List<ServiceInstance>> left =
+                update == null
+                        ? applyRules(question)
+                        : update.then(
+                                Mono.fromSupplier(
+                                        () -> lookup.offer(Offer.ALL, question.staysInSite)));
+        return left.map(
+                instances -> {
+                    long now = System.nanoTime();
+                    List<ServiceInstance> chosen =
+                            service.caller()
+                                    .choose(instances, question.tried, now)
+                                    .map(List::of)
+                                    .orElse(List.of());
+                    reporter.follow(now);
+                    return chosen;
+                });
+    }
+
+    /**
+     * Gives the rules a wider offer for as long as they leave no instance that can take the call.
+     */
+    private Mono<List<ServiceInstance>> applyRules(Question question) {
+        return applyRules(question, Offer.PREFERRED)
+                .flatMap(
+                        preferred -> {
+                            if (service.caller()
+                                    .isEnough(preferred, question.tried, System.nanoTime())) {
+                                return Mono.just(preferred);
+                            }
+                            return ifWider(question, Offer.CONNECTABLE, Offer.PREFERRED)
+                                    .filter(left -> !left.isEmpty())
+                                    .switchIfEmpty(
+                                            preferred.isEmpty()
+                                                    ? ifWider(
+                                                            question, Offer.ALL, Offer.CONNECTABLE)
+                                                    : Mono.empty())
+                                    .defaultIfEmpty(preferred);
+                        });
+    }
+
+    /** Rules may count their calls, so they are not asked again about the same instances. */
+    private Mono<List<ServiceInstance>> ifWider(Question question, Offer offer, Offer previous) {
+        return lookup.offer(offer, question.staysInSite).size()
+                        > lookup.offer(previous, question.staysInSite).size()
+                ? applyRules(question, offer)
+                : Mono.empty();
+    }
+
+    private Mono<List<ServiceInstance>> applyRules(Question question, Offer offer) {
+        Query query = new Query(offer, question.staysInSite);
+        return lookup.ask(() -> rules.get(question.request), query)
+                .doOnNext(
+                        left -> {
+                            if (rules.getClass()
+                                    == DiscoveryClientServiceInstanceListSupplier.class) {
+                                updateWithoutRules = query.quickUpdate;
+                            }
+                        });
+    }
+}

@@ -1,0 +1,57 @@
+package io.gossipdiscovery.spring.internal.loadbalancer;
+
+import io.gossipdiscovery.routing.Outcome;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.Ordered;
+import org.springframework.web.server.ServerWebExchange;
+import org.springframework.web.server.WebFilter;
+import org.springframework.web.server.WebFilterChain;
+
+import reactor.core.publisher.Mono;
+import reactor.util.context.ContextView;
+
+/**
+ * What the load balancer needs to know about the request that a WebFlux application is serving. It
+ * reaches the calls that are made for this request through Reactor's context.
+ */
+public final class IncomingRequest {
+    private final @Nullable String failoverHeader;
+    private volatile boolean hasHungUp;
+
+    private IncomingRequest(@Nullable String failoverHeader) {
+        this.failoverHeader = failoverHeader;
+    }
+
+    /** Returns the value of the {@link FailoverHeader}, or null if there is none. */
+    static @Nullable String failoverHeader(ContextView context) {
+        IncomingRequest request = context.getOrDefault(IncomingRequest.class, null);
+        return request == null ? null : request.failoverHeader;
+    }
+
+    /**
+     * A call is cancelled either by a time limiter, or because the application's client has gone.
+     */
+    static Outcome outcomeOfCancellation(ContextView context) {
+        IncomingRequest request = context.getOrDefault(IncomingRequest.class, null);
+        return request != null && request.hasHungUp ? Outcome.ABANDONED : Outcome.TIMEOUT;
+    }
+
+    /** Comes first, so that only a cancellation by the server passes it. */
+    public static final class Filter implements WebFilter, Ordered {
+        @Override
+        public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
+            IncomingRequest request =
+                    new IncomingRequest(
+                            exchange.getRequest().getHeaders().getFirst(FailoverHeader.NAME));
+            return chain.filter(exchange)
+                    .contextWrite(context -> context.put(IncomingRequest.class, request))
+                    .doOnCancel(() -> request.hasHungUp = true);
+        }
+
+        @Override
+        public int getOrder() {
+            return HIGHEST_PRECEDENCE;
+        }
+    }
+}

@@ -1,0 +1,253 @@
+package io.gossipdiscovery.spring.internal.loadbalancer;
+
+import io.gossipdiscovery.routing.Offer;
+import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
+import io.gossipdiscovery.spring.discovery.GossipReactiveDiscoveryClient;
+import io.gossipdiscovery.spring.internal.discovery.ServiceCaller;
+import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
+import io.gossipdiscovery.spring.node.GossipNode;
+import io.gossipdiscovery.spring.spi.Candidates;
+import io.gossipdiscovery.spring.spi.RegistryMerger;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
+import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryClient;
+import org.springframework.cloud.client.discovery.composite.reactive.ReactiveCompositeDiscoveryClient;
+import org.springframework.cloud.client.discovery.simple.SimpleDiscoveryClient;
+import org.springframework.cloud.client.discovery.simple.reactive.SimpleReactiveDiscoveryClient;
+
+import reactor.core.CoreSubscriber;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Makes the discovery clients from which the suppliers of one service get their instances. Each
+ * look-up brings the caller up to date, and returns one of its {@linkplain Offer offers}.
+ * Thread-safe.
+ */
+public final class InstanceLookup {
+    private final GossipNode node;
+    private final GossipDiscoveryClient gossip;
+    private final ServiceCaller service;
+    private final @Nullable RegistryMerger merger;
+    private final Duration cacheTime;
+
+    /** A discovery client has no parameter for this, and Spring's suppliers lie in between. */
+    private final ThreadLocal<Query> current = new ThreadLocal<>();
+
+    /** What the load balancer wants from one look-up. */
+    static final class Query {
+        final Offer offer;
+        final boolean staysInSite;
+
+        /**
+         * Set by the client that has answered, if the only registries are gossip and the fixed
+         * addresses. Subscribing to it brings the caller up to date at a constant cost.
+         */
+        volatile @Nullable Mono<Void> quickUpdate;
+
+        Query(Offer offer, boolean staysInSite) {
+            this.offer = offer;
+            this.staysInSite = staysInSite;
+        }
+    }
+
+    /**
+     * Creates the look-up for one service.
+     *
+     * @param merger null unless an extension merges the list of another registry
+     * @param cacheTime how long the load balancer keeps the list of another registry
+     */
+    public InstanceLookup(
+            GossipNode node,
+            GossipDiscoveryClient gossip,
+            ServiceCaller service,
+            @Nullable RegistryMerger merger,
+            Duration cacheTime) {
+        this.node = node;
+        this.gossip = gossip;
+        this.service = service;
+        this.merger = merger;
+        this.cacheTime = cacheTime;
+    }
+
+    /**
+     * Returns the first list of a supplier, which gets the offer of the query from our clients. A
+     * supplier that asks them on another thread gets the preferred instances.
+     */
+    Mono<List<ServiceInstance>> ask(Supplier<Flux<List<ServiceInstance>>> supplier, Query query) {
+        return new Mono<>() {
+            @Override
+            public void subscribe(CoreSubscriber<? super List<ServiceInstance>> subscriber) {
+                current.set(query);
+                try {
+                    supplier.get()
+                            .next()
+                            .doOnNext(any -> current.remove()) // the call itself may follow at once
+                            .subscribe(subscriber);
+                } finally {
+                    current.remove();
+                }
+            }
+        };
+    }
+
+    /** Returns whether calls to this service can go to another site at all. */
+    boolean hasOtherSites() {
+        return !node.catalog().remote(service.service()).isEmpty();
+    }
+
+    List<ServiceInstance> offer(Offer offer, boolean staysInSite) {
+        List<ServiceInstance> all = service.caller().offer(offer, System.nanoTime());
+        return staysInSite
+                ? all.stream().filter(it -> !ServiceInstances.isRemote(it)).toList()
+                : all;
+    }
+
+    private void use(List<ServiceInstance> found) {
+        if (found.equals(gossip.getInstances(service.service()))) {
+            service.useGossip(node.catalog());
+        } else {
+            service.useOther(found, node.catalog());
+        }
+    }
+
+    /** Wraps the application's client. Other services than this one are passed through. */
+    public DiscoveryClient wrap(DiscoveryClient client) {
+        String name = service.service();
+        Optional<Supplier<Candidates>> merged =
+                merger == null ? Optional.empty() : merger.source(client, name, cacheTime);
+        Runnable update =
+                merged.isPresent()
+                        ? () -> service.useMerged(merged.get().get())
+                        : () -> use(client.getInstances(name));
+        boolean isQuick =
+                client.getClass() == CompositeDiscoveryClient.class
+                        && hasOnly(
+                                ((CompositeDiscoveryClient) client).getDiscoveryClients(),
+                                GossipDiscoveryClient.class,
+                                SimpleDiscoveryClient.class);
+        return new DiscoveryClient() {
+            @Override
+            public List<ServiceInstance> getInstances(String asked) {
+                if (!asked.equals(name)) {
+                    return client.getInstances(asked);
+                }
+                Query query = current.get();
+                update.run();
+                if (query == null) {
+                    return offer(
+                            Offer.PREFERRED, hasOtherSites() && FailoverHeader.hasArrived(name));
+                }
+                query.quickUpdate = isQuick ? Mono.fromRunnable(update) : null;
+                return offer(query.offer, query.staysInSite);
+            }
+
+            @Override
+            public List<String> getServices() {
+                return client.getServices();
+            }
+
+            @Override
+            public String description() {
+                return client.description();
+            }
+        };
+    }
+
+    /** Does the same as {@link #wrap(DiscoveryClient)} for a reactive client. */
+    public ReactiveDiscoveryClient wrap(ReactiveDiscoveryClient client) {
+        String name = service.service();
+        Optional<Mono<Candidates>> merged =
+                merger == null ? Optional.empty() : merger.reactiveSource(client, name, cacheTime);
+        Mono<Void> update =
+                merged.isPresent()
+                        ? merged.get().doOnNext(service::useMerged).then()
+                        : Mono.defer(() -> client.getInstances(name).collectList())
+                                .doOnNext(this::use)
+                                .then();
+        Mono<Void> quickUpdate = quickUpdate(client, update);
+        return new ReactiveDiscoveryClient() {
+            @Override
+            public Flux<ServiceInstance> getInstances(String asked) {
+                if (!asked.equals(name)) {
+                    return client.getInstances(asked);
+                }
+                Query query = current.get();
+                if (query != null) {
+                    query.quickUpdate = quickUpdate;
+                }
+                return Flux.deferContextual(
+                        context -> {
+                            Offer offer = query == null ? Offer.PREFERRED : query.offer;
+                            boolean staysInSite =
+                                    query == null
+                                            ? hasOtherSites()
+                                                    && FailoverHeader.hasArrived(name, context)
+                                            : query.staysInSite;
+                            return (quickUpdate == null ? update : quickUpdate)
+                                    .thenMany(
+                                            Flux.defer(
+                                                    () ->
+                                                            Flux.fromIterable(
+                                                                    offer(offer, staysInSite))));
+                        });
+            }
+
+            @Override
+            public Flux<String> getServices() {
+                return client.getServices();
+            }
+
+            @Override
+            public String description() {
+                return client.description();
+            }
+        };
+    }
+
+    /**
+     * A reactive client emits each instance on its own, which takes long if there are many. So if
+     * its answer can only be that of gossip, the result reads the catalog instead.
+     */
+    private @Nullable Mono<Void> quickUpdate(ReactiveDiscoveryClient client, Mono<Void> update) {
+        if (client.getClass() != ReactiveCompositeDiscoveryClient.class) {
+            return null;
+        }
+        List<ReactiveDiscoveryClient> members =
+                ((ReactiveCompositeDiscoveryClient) client).getDiscoveryClients();
+        if (!hasOnly(
+                members,
+                GossipReactiveDiscoveryClient.class,
+                SimpleReactiveDiscoveryClient.class)) {
+            return null;
+        }
+        return Flux.fromStream(
+                        () ->
+                                members.stream()
+                                        .filter(SimpleReactiveDiscoveryClient.class::isInstance))
+                .concatMap(fixed -> fixed.getInstances(service.service()))
+                .hasElements()
+                .flatMap(
+                        hasFixed ->
+                                !hasFixed
+                                                && node.isCatalogReady()
+                                                && service.useGossip(node.catalog())
+                                        ? Mono.empty()
+                                        : update);
+    }
+
+    /** Compares exact classes, because a subclass or a proxy may have rules of its own. */
+    private static boolean hasOnly(List<?> members, Class<?> gossip, Class<?> fixed) {
+        return members.stream().anyMatch(it -> it.getClass() == gossip)
+                && members.stream()
+                        .allMatch(it -> it.getClass() == gossip || it.getClass() == fixed);
+    }
+}

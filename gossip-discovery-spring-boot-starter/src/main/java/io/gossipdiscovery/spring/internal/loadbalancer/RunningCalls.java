@@ -1,0 +1,54 @@
+package io.gossipdiscovery.spring.internal.loadbalancer;
+
+import io.gossipdiscovery.routing.Call;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.ServiceInstance;
+
+import java.lang.ref.Reference;
+import java.lang.ref.ReferenceQueue;
+import java.lang.ref.WeakReference;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The call that each request of the load balancer is making. Some clients never report the end of a
+ * call, so this class keeps no request alive. Thread-safe.
+ */
+final class RunningCalls {
+    private final Map<Key, Call<ServiceInstance>> calls = new ConcurrentHashMap<>();
+    private final ReferenceQueue<Object> collected = new ReferenceQueue<>();
+
+    void put(Object request, Call<ServiceInstance> call) {
+        for (Reference<?> key = collected.poll(); key != null; key = collected.poll()) {
+            calls.remove(key);
+        }
+        calls.put(new Key(request, collected), call);
+    }
+
+    @Nullable Call<ServiceInstance> remove(@Nullable Object request) {
+        return request == null ? null : calls.remove(new Key(request, null));
+    }
+
+    /** Compares by identity, because two requests with the same content are equal. */
+    private static final class Key extends WeakReference<Object> {
+        private final int hash;
+
+        Key(Object request, @Nullable ReferenceQueue<Object> queue) {
+            super(request, queue);
+            hash = System.identityHashCode(request);
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            Object request = get();
+            return other == this
+                    || request != null && other instanceof Key it && it.refersTo(request);
+        }
+
+        @Override
+        public int hashCode() {
+            return hash;
+        }
+    }
+}

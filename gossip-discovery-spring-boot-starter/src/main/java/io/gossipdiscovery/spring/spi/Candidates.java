@@ -1,0 +1,27 @@
+package io.gossipdiscovery.spring.spi;
+
+import io.gossipdiscovery.routing.Candidate;
+
+import org.springframework.cloud.client.ServiceInstance;
+
+import java.util.List;
+
+/**
+ * The instances of a service that may get calls, each with its priority. Immutable.
+ *
+ * @param all the instances of all priorities
+ * @param needed the number of instances below which standby instances stand in; at least 1
+ */
+public record Candidates(List<Candidate<ServiceInstance>> all, int needed) {
+    /**
+     * Copies the list.
+     *
+     * @throws IllegalArgumentException if fewer than one instance is needed
+     */
+    public Candidates {
+        all = List.copyOf(all);
+        if (needed < 1) {
+            throw new IllegalArgumentException("needed must be at least 1, but is " + needed);
+        }
+    }
+}

@@ -1,0 +1,41 @@
+package io.gossipdiscovery.spring.internal.loadbalancer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.spring.Applications;
+import io.gossipdiscovery.spring.node.GossipNode;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
+import org.springframework.context.ConfigurableApplicationContext;
+
+import java.time.Duration;
+
+/** Which instances of a discovery client the load balancer may choose. */
+class InstanceLookupTest {
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theLoadBalancerDoesNotChooseAnInstanceWithoutPort(boolean isReactive) {
+        try (Applications applications = new Applications()) {
+            ConfigurableApplicationContext context =
+                    applications.start(
+                            "shop", "spring.cloud.discovery.reactive.enabled=" + isReactive);
+            GossipNode node = context.getBean(GossipNode.class);
+            node.discovery().register(Instance.of("cart", "worker", "127.0.0.1", 0));
+            node.discovery().register(Instance.of("cart", "called", "127.0.0.1", 8080));
+            DiscoveryClient discovery = context.getBean(DiscoveryClient.class);
+            await().atMost(Duration.ofSeconds(30))
+                    .until(() -> discovery.getInstances("cart").size() == 2);
+
+            LoadBalancerClient client = context.getBean(LoadBalancerClient.class);
+            for (int call = 0; call < 4; call++) {
+                assertThat(client.choose("cart").getInstanceId()).isEqualTo("called");
+            }
+        }
+    }
+}

@@ -1,0 +1,148 @@
+package io.gossipdiscovery.integration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.management.ThreadMXBean;
+
+import io.gossipdiscovery.model.Instance;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.http.HttpStatus;
+import org.springframework.mock.http.client.MockClientHttpRequest;
+import org.springframework.mock.http.client.MockClientHttpResponse;
+import org.springframework.web.client.RestClient;
+
+import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/** The time and the memory of one load-balanced call of a {@code RestClient} without a network. */
+class CallCostBenchmark {
+    private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    private static final int ROUNDS = 15;
+    private static final int CALLS_PER_ROUND = 10_000;
+    private static final double MAX_RATIO = 1.5;
+
+    /** The averages of one call. */
+    private record Cost(double micros, double kilobytes) {
+        @Override
+        public String toString() {
+            return "%.1f µs, %.1f kB".formatted(micros, kilobytes);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "false, default, OK",
+        "true, default, OK",
+        "true, zone-preference, OK",
+        "true, default, INTERNAL_SERVER_ERROR"
+    })
+    void aThousandInstancesCostNoMoreThanThree(boolean isReactive, String mode, HttpStatus status) {
+        String[] settings = {
+            "spring.cloud.discovery.reactive.enabled=" + isReactive,
+            "spring.cloud.loadbalancer.configurations=" + mode,
+            "spring.cloud.loadbalancer.zone=a"
+        };
+        try (Applications first = new Applications();
+                Applications second = new Applications();
+                Applications third = new Applications();
+                Applications fourth = new Applications();
+                Applications fifth = new Applications()) {
+            List<RestClient> clients =
+                    List.of(
+                            client(
+                                    ComparedCallers.start(first, instances(3), true, settings),
+                                    status),
+                            client(
+                                    ComparedCallers.start(second, instances(1000), true, settings),
+                                    status),
+                            client(
+                                    ComparedCallers.start(third, instances(1000), false, settings),
+                                    status));
+            List<Cost> costs = medians(clients);
+            // The JIT is warm by now, so these two differ only in the number of instances.
+            Cost firstOfFew =
+                    firstCalls(
+                            client(
+                                    ComparedCallers.start(fourth, instances(3), true, settings),
+                                    status));
+            Cost firstOfMany =
+                    firstCalls(
+                            client(
+                                    ComparedCallers.start(fifth, instances(1000), true, settings),
+                                    status));
+            System.out.printf(
+                    "reactive %s, %s, status %d: 3 instances %s; 1,000 instances %s; plain Spring Cloud with 1,000 %s; calls 2 to 201: %s and %s%n",
+                    isReactive,
+                    mode,
+                    status.value(),
+                    costs.get(0),
+                    costs.get(1),
+                    costs.get(2),
+                    firstOfFew,
+                    firstOfMany);
+
+            assertThat(costs.get(1).micros / costs.get(0).micros).isLessThan(MAX_RATIO);
+            assertThat(costs.get(1).kilobytes / costs.get(0).kilobytes).isLessThan(MAX_RATIO);
+            assertThat(firstOfMany.kilobytes / firstOfFew.kilobytes).isLessThan(MAX_RATIO);
+        }
+    }
+
+    /** The clients alternate, so that a busy machine slows all of them down. */
+    private static List<Cost> medians(List<RestClient> clients) {
+        List<List<Cost>> rounds =
+                clients.stream().<List<Cost>>map(it -> new ArrayList<>()).toList();
+        for (int round = 0; round < ROUNDS; round++) {
+            for (int i = 0; i < clients.size(); i++) {
+                rounds.get(i).add(measure(clients.get(i), CALLS_PER_ROUND));
+            }
+        }
+        rounds.forEach(it -> it.sort(Comparator.comparingDouble(Cost::micros)));
+        return rounds.stream().map(it -> it.get(ROUNDS / 2)).toList();
+    }
+
+    /** Leaves out the very first call, in which Spring creates the context for the service. */
+    private static Cost firstCalls(RestClient client) {
+        measure(client, 1);
+        return measure(client, 200);
+    }
+
+    private static Cost measure(RestClient client, int calls) {
+        long bytes = THREADS.getCurrentThreadAllocatedBytes();
+        long nanos = THREADS.getCurrentThreadCpuTime();
+        for (int i = 0; i < calls; i++) {
+            client.get()
+                    .uri("http://stock/")
+                    .exchange((request, response) -> response.getStatusCode());
+        }
+        return new Cost(
+                (THREADS.getCurrentThreadCpuTime() - nanos) / 1e3 / calls,
+                (THREADS.getCurrentThreadAllocatedBytes() - bytes) / 1e3 / calls);
+    }
+
+    private static RestClient client(ConfigurableApplicationContext caller, HttpStatus status) {
+        return caller.getBean(RestClient.Builder.class)
+                .requestFactory(
+                        (uri, method) -> {
+                            MockClientHttpRequest request = new MockClientHttpRequest(method, uri);
+                            request.setResponse(new MockClientHttpResponse(new byte[0], status));
+                            return request;
+                        })
+                .build();
+    }
+
+    private static List<Instance> instances(int count) {
+        return IntStream.range(0, count)
+                .mapToObj(
+                        i ->
+                                Instance.of("stock", "stock-" + i, "127.0.0.1", 1000 + i)
+                                        .withMetadata(Map.of("zone", i % 3 == 2 ? "b" : "a")))
+                .toList();
+    }
+}

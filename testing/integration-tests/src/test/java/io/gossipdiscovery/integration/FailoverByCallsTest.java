@@ -1,0 +1,197 @@
+package io.gossipdiscovery.integration;
+
+import static io.gossipdiscovery.integration.Callers.SERVICE;
+import static io.gossipdiscovery.integration.Http.LIMIT;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.integration.Callers.Caller;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.routing.CallStatistics;
+import io.gossipdiscovery.routing.Target;
+import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
+import io.gossipdiscovery.spring.node.GossipNode;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.web.reactive.function.client.WebClient;
+
+import reactor.core.Disposable;
+
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Each client and gateway calls a service that also runs in the sites us and ap, in that order. */
+@TestInstance(Lifecycle.PER_CLASS)
+@Tag("slow")
+class FailoverByCallsTest {
+    private static final int CALLS = 20;
+
+    /** After this many faults in a row, a priority loses its calls. */
+    private static final int FAULTS = 7;
+
+    private final Callers callers = new Callers();
+
+    /** They stay open, so that no later case gets a port that the callers remember. */
+    private final List<Backend> backends = new ArrayList<>();
+
+    private Backend here;
+    private Backend us;
+    private Backend ap;
+
+    @BeforeEach
+    void start() throws IOException {
+        here = Backend.plain();
+        us = Backend.plain();
+        ap = Backend.plain();
+        backends.addAll(List.of(here, us, ap));
+    }
+
+    @AfterAll
+    void close() throws IOException {
+        callers.close();
+        for (Backend backend : backends) {
+            backend.close();
+        }
+    }
+
+    Stream<String> clients() {
+        return callers.byName.keySet().stream();
+    }
+
+    @ParameterizedTest
+    @MethodSource("clients")
+    void callsLeaveASiteWhoseIngressAnswers502(String client) {
+        Caller caller = register(client, false);
+        us.answerWith("502 Bad Gateway");
+
+        long failed =
+                IntStream.range(0, CALLS).filter(i -> !caller.succeeds("http", "POST", "")).count();
+
+        // One more call may be a trial of the failing site.
+        assertThat(failed).isBetween(1L, FAULTS + 1L);
+        assertThat(us.arrivals.size() + ap.arrivals.size())
+                .as("no request is repeated")
+                .isEqualTo(CALLS);
+        assertThat(ap.arrivals)
+                .allMatch(it -> it.headers().contains("gossip-failover: " + SERVICE));
+    }
+
+    @ParameterizedTest
+    @MethodSource("clients")
+    void declinedRequestsStayHereAndHaveNoHeader(String client) {
+        Caller caller = register(client, true);
+        here.answerWith("404 Not Found");
+
+        IntStream.range(0, CALLS).forEach(i -> caller.succeeds("http", "GET", ""));
+
+        assertThat(here.arrivals)
+                .hasSize(CALLS)
+                .noneMatch(it -> it.headers().toString().contains("gossip"));
+    }
+
+    @Test
+    void callsThatATimeLimiterCancelsCauseAFailover() {
+        ConfigurableApplicationContext application =
+                register("WebClient on Reactor", true).application();
+        WebClient client = application.getBean(WebClient.Builder.class).build();
+        here.neverAnswer();
+
+        for (int i = 1; i <= FAULTS; i++) {
+            Disposable call =
+                    client.get().uri("http://" + SERVICE).retrieve().toBodilessEntity().subscribe();
+            int arrived = i;
+            until(() -> here.arrivals.size() == arrived);
+            call.dispose();
+        }
+
+        assertThat(statistics(application, here).running()).isZero();
+        assertThat(statistics(application, here).failures()).isEqualTo(FAULTS);
+        assertThat(
+                        application
+                                .getBean(ApplicationRouting.class)
+                                .route(
+                                        application.getBean(GossipNode.class).catalog(),
+                                        SERVICE,
+                                        System.nanoTime())
+                                .failOver())
+                .hasValueSatisfying(it -> assertThat(it.shares()).containsOnlyKeys("us"));
+    }
+
+    @Test
+    void clientsThatHangUpOnTheGatewayCauseNoFailover() throws IOException {
+        ConfigurableApplicationContext gateway = register("WebFlux gateway", true).application();
+        here.neverAnswer();
+
+        for (int i = 1; i <= CALLS; i++) {
+            try (Socket client =
+                    new Socket("127.0.0.1", Integer.parseInt(Applications.port(gateway)))) {
+                client.getOutputStream()
+                        .write(
+                                "GET /http HTTP/1.1\r\nHost: gateway\r\n\r\n"
+                                        .getBytes(StandardCharsets.US_ASCII));
+                int arrived = i;
+                until(() -> here.arrivals.size() + us.arrivals.size() == arrived);
+            }
+            int ended = i;
+            until(() -> !us.arrivals.isEmpty() || statistics(gateway, here).calls() == ended);
+        }
+
+        assertThat(us.arrivals).isEmpty();
+        assertThat(statistics(gateway, here).running()).isZero();
+    }
+
+    private static CallStatistics statistics(
+            ConfigurableApplicationContext caller, Backend backend) {
+        return caller.getBean(ApplicationRouting.class)
+                .caller(SERVICE)
+                .orElseThrow()
+                .caller()
+                .statistics(System.nanoTime())
+                .get(new Target("127.0.0.1", backend.port()));
+    }
+
+    private Caller register(String client, boolean runsHere) {
+        Caller caller = callers.byName.get(client);
+        GossipDiscovery node = caller.application().getBean(GossipNode.class).discovery();
+        List<Instance> local = runsHere ? List.of(instance("here", here)) : List.of();
+        node.replace(List.of(instance("here", here).key()), local);
+        Sites.importIngress(node, "us", 0, instance("ingress", us));
+        Sites.importIngress(node, "ap", 1, instance("ingress", ap));
+        until(
+                () ->
+                        node.catalog().all(SERVICE).stream()
+                                .map(it -> it.instance())
+                                .toList()
+                                .equals(local));
+        return caller;
+    }
+
+    private static Instance instance(String id, Backend backend) {
+        return Instance.of(SERVICE, id, "127.0.0.1", backend.port());
+    }
+
+    private static void until(Callable<Boolean> condition) {
+        await().atMost(LIMIT)
+                .pollInSameThread()
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(1))
+                .until(condition);
+    }
+}

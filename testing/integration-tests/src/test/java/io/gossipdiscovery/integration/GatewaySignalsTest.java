@@ -1,0 +1,251 @@
+package io.gossipdiscovery.integration;
+
+import static io.gossipdiscovery.integration.Http.LIMIT;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.routing.Target;
+import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
+import io.gossipdiscovery.spring.node.GossipNode;
+import io.micrometer.observation.Observation;
+import io.micrometer.observation.ObservationHandler;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.cloud.client.loadbalancer.DefaultRequest;
+import org.springframework.cloud.gateway.filter.headers.observation.GatewayContext;
+import org.springframework.cloud.gateway.route.RouteLocator;
+import org.springframework.cloud.gateway.route.builder.RouteLocatorBuilder;
+import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.http.HttpStatus;
+
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+import java.io.IOException;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.WebSocket;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+
+/**
+ * What the load balancer learns from the WebFlux gateway, and what a second attempt leaves behind.
+ */
+@TestInstance(Lifecycle.PER_CLASS)
+@Tag("slow")
+class GatewaySignalsTest {
+    private final Applications applications = new Applications();
+    private final ConfigurableApplicationContext gateway =
+            applications.start(
+                    WebApplicationType.REACTIVE,
+                    "gateway",
+                    Gateway.class,
+                    "spring.cloud.gateway.server.webflux.enabled=true",
+                    "logging.level.root=off");
+    private final List<Backend> backends = new ArrayList<>();
+
+    @AfterAll
+    void close() throws IOException {
+        applications.close();
+        for (Backend backend : backends) {
+            backend.close();
+        }
+    }
+
+    @Test
+    void aWebSocketRouteEjectsAnInstanceThatRefuses() throws IOException {
+        int refusing = backend().refusingPort();
+        register("chat", refusing, backend().port());
+
+        for (int i = 0; i < 2; i++) {
+            HttpClient.newHttpClient()
+                    .newWebSocketBuilder()
+                    .buildAsync(
+                            URI.create("ws://127.0.0.1:" + Applications.port(gateway) + "/chat"),
+                            new WebSocket.Listener() {})
+                    .handle((socket, failure) -> socket)
+                    .join();
+        }
+
+        await().atMost(LIMIT)
+                .until(
+                        () ->
+                                gateway.getBean(ApplicationRouting.class)
+                                        .caller("chat")
+                                        .flatMap(
+                                                it ->
+                                                        it.caller()
+                                                                .ejection(
+                                                                        new Target(
+                                                                                "127.0.0.1",
+                                                                                refusing),
+                                                                        System.nanoTime()))
+                                        .isPresent());
+    }
+
+    @Test
+    void aSecondAttemptClosesTheObservationOfTheFirst() throws Exception {
+        register("traced", backend().refusingPort(), backend().port());
+        Observations observations = gateway.getBean(Observations.class);
+
+        for (int i = 0; i < 2; i++) {
+            assertThat(Http.get(Applications.port(gateway), "/traced").statusCode()).isEqualTo(200);
+        }
+
+        assertThat(observations.open)
+                .noneMatch(it -> it.getRequest().getPath().value().equals("/traced"));
+        assertThat(observations.failed).hasValue(1);
+    }
+
+    /**
+     * Between the attempts, other requests move the turn back to the instance that has declined.
+     */
+    @Test
+    void theRetryFilterReachesEachInstance() throws Exception {
+        List<Backend> three = List.of(backend(), backend(), backend());
+        three.subList(0, 2).forEach(it -> it.answerWith("404 Not Found"));
+        register("retried", three.stream().mapToInt(Backend::port).toArray());
+
+        for (int i = 0; i < 6; i++) {
+            assertThat(Http.get(Applications.port(gateway), "/retried").statusCode())
+                    .isEqualTo(200);
+        }
+    }
+
+    @Test
+    void uploadsThatStallCauseNoFailover() throws IOException {
+        Backend far = backend();
+        register("uploads", backend().port());
+        Sites.importIngress(
+                gateway.getBean(GossipNode.class).discovery(),
+                "us",
+                0,
+                Instance.of("uploads", "ingress", "127.0.0.1", far.port()));
+
+        for (int i = 0; i < 10; i++) {
+            try (Socket client =
+                    new Socket("127.0.0.1", Integer.parseInt(Applications.port(gateway)))) {
+                String start =
+                        "POST /uploads HTTP/1.1\r\nHost: gateway\r\nContent-Length: 2000\r\n\r\nab";
+                client.getOutputStream().write(start.getBytes(StandardCharsets.US_ASCII));
+                assertThat(client.getInputStream().readNBytes(12))
+                        .asString(StandardCharsets.US_ASCII)
+                        .endsWith("504");
+            }
+        }
+
+        GossipNode node = gateway.getBean(GossipNode.class);
+        assertThat(
+                        gateway.getBean(ApplicationRouting.class)
+                                .route(node.catalog(), "uploads", System.nanoTime())
+                                .failOver())
+                .isEmpty();
+    }
+
+    private Backend backend() throws IOException {
+        backends.add(Backend.plain());
+        return backends.get(backends.size() - 1);
+    }
+
+    private void register(String service, int... ports) {
+        GossipNode node = gateway.getBean(GossipNode.class);
+        IntStream.of(ports)
+                .forEach(
+                        port ->
+                                node.discovery()
+                                        .register(
+                                                Instance.of(
+                                                        service, "at-" + port, "127.0.0.1", port)));
+        await().atMost(LIMIT).until(() -> node.catalog().all(service).size() == ports.length);
+    }
+
+    static final class Observations implements ObservationHandler<GatewayContext> {
+        final Set<GatewayContext> open = ConcurrentHashMap.newKeySet();
+        final AtomicInteger failed = new AtomicInteger();
+
+        @Override
+        public boolean supportsContext(Observation.Context context) {
+            return context instanceof GatewayContext;
+        }
+
+        @Override
+        public void onStart(GatewayContext context) {
+            open.add(context);
+        }
+
+        @Override
+        public void onStop(GatewayContext context) {
+            open.remove(context);
+            if (context.getError() != null
+                    && context.getRequest().getPath().value().equals("/traced")) {
+                failed.incrementAndGet();
+            }
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    static class Gateway {
+        @Bean
+        Observations observations() {
+            return new Observations();
+        }
+
+        @Bean
+        RouteLocator routes(RouteLocatorBuilder builder, LoadBalancerClientFactory balancers) {
+            Mono<Void> twoOtherRequests =
+                    Flux.range(0, 2)
+                            .concatMap(
+                                    i ->
+                                            balancers
+                                                    .getInstance("retried")
+                                                    .choose(new DefaultRequest<>()))
+                            .then();
+            return builder.routes()
+                    .route(r -> r.path("/chat").uri("lb:ws://chat"))
+                    .route(
+                            r ->
+                                    r.path("/uploads")
+                                            .metadata("response-timeout", 200)
+                                            .uri("lb://uploads"))
+                    .route(r -> r.path("/traced").uri("lb://traced"))
+                    .route(
+                            r ->
+                                    r.path("/retried")
+                                            .filters(
+                                                    f ->
+                                                            f.retry(
+                                                                            it ->
+                                                                                    it.setRetries(2)
+                                                                                            .setStatuses(
+                                                                                                    HttpStatus
+                                                                                                            .NOT_FOUND))
+                                                                    .filter(
+                                                                            (exchange, chain) ->
+                                                                                    twoOtherRequests
+                                                                                            .then(
+                                                                                                    chain
+                                                                                                            .filter(
+                                                                                                                    exchange))))
+                                            .uri("lb://retried"))
+                    .build();
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package io.gossipdiscovery.calls;
+
+import io.gossipdiscovery.routing.Call;
+import io.gossipdiscovery.routing.Caller;
+import io.gossipdiscovery.routing.CallerEvent;
+import io.gossipdiscovery.routing.Candidate;
+import io.gossipdiscovery.routing.Outcome;
+import io.gossipdiscovery.routing.Priority;
+import io.gossipdiscovery.routing.Target;
+
+import java.util.List;
+import java.util.function.Consumer;
+
+/** The load balancer of one caller in a {@link Scenario}. */
+interface Balancer {
+    /** The server that gets a call, and where to report the outcome. */
+    record Choice(Server server, Consumer<Outcome> onEnd) {}
+
+    /** Creates a balancer that reads the time from a timeline. */
+    interface Factory {
+        Balancer create(Dice dice, Timeline timeline);
+    }
+
+    void update(List<Server> servers);
+
+    Choice choose();
+
+    /** Returns the instances that were reported as outliers since the last time. */
+    List<Target> takeAccused();
+
+    /** The control, which works like Spring Cloud's default load balancer. */
+    final class RoundRobin implements Balancer {
+        private List<Server> servers = List.of();
+        private int turn;
+
+        RoundRobin(Dice dice, Timeline timeline) {
+            turn = dice.whole(0, 999);
+        }
+
+        @Override
+        public void update(List<Server> latest) {
+            servers = latest;
+        }
+
+        @Override
+        public Choice choose() {
+            return new Choice(servers.get(turn++ % servers.size()), outcome -> {});
+        }
+
+        @Override
+        public List<Target> takeAccused() {
+            return List.of();
+        }
+    }
+
+    /** The production class with its default settings. */
+    final class Production implements Balancer {
+        private final Caller<Server> caller;
+        private final Timeline timeline;
+
+        Production(Dice dice, Timeline timeline) {
+            this.caller = Caller.create(Server::target, dice::fraction);
+            this.timeline = timeline;
+        }
+
+        @Override
+        public void update(List<Server> servers) {
+            List<Candidate<Server>> candidates =
+                    servers.stream().map(it -> Candidate.of(it, Priority.HEALTHY)).toList();
+            caller.update(candidates, 1, timeline.nanos());
+        }
+
+        @Override
+        public Choice choose() {
+            Call<Server> call = caller.pick(List.of(), timeline.nanos()).orElseThrow();
+            return new Choice(call.instance(), outcome -> call.end(outcome, timeline.nanos()));
+        }
+
+        @Override
+        public List<Target> takeAccused() {
+            return caller.takeEvents().stream()
+                    .filter(it -> it.kind() == CallerEvent.Kind.OUTLIER_FOUND)
+                    .map(CallerEvent::target)
+                    .toList();
+        }
+    }
+}

@@ -1,0 +1,171 @@
+package io.gossipdiscovery.calls;
+
+import io.gossipdiscovery.calls.Rule.Wish;
+import io.gossipdiscovery.routing.Call;
+import io.gossipdiscovery.routing.Caller;
+import io.gossipdiscovery.routing.Candidate;
+import io.gossipdiscovery.routing.ConnectionFailure;
+import io.gossipdiscovery.routing.Offer;
+import io.gossipdiscovery.routing.Outcome;
+import io.gossipdiscovery.routing.Priority;
+import io.gossipdiscovery.routing.Route;
+import io.gossipdiscovery.routing.Target;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The load balancer of one application in a {@link Deployment}, with the application's rule. */
+interface Client {
+    /** An attempt that has started, and where to report its answer or its failed connection. */
+    record Attempt(
+            Endpoint endpoint, Consumer<Outcome> onEnd, Consumer<ConnectionFailure> onFailure) {}
+
+    void update(Route route);
+
+    /** Returns empty if there is no instance for the request. */
+    Optional<Attempt> start(Wish wish, List<Target> tried);
+
+    /** Returns the connections that should be tried now, with a receiver for each result. */
+    List<Check> startChecks();
+
+    /** A connection to try. The result is empty if it succeeds. */
+    record Check(Target target, Consumer<Optional<ConnectionFailure>> onResult) {}
+
+    /**
+     * The control: Spring Cloud LoadBalancer over the list of a discovery client. In a migration,
+     * that is the list of the other registry.
+     */
+    final class RoundRobin implements Client {
+        private final Registry registry;
+        private final Rule rule;
+        private final int zone;
+        private final Map<Wish, List<Endpoint>> eligible = new HashMap<>();
+        private List<Endpoint> listed = List.of();
+        private int turn;
+
+        RoundRobin(Registry registry, Rule rule, int zone, Dice dice) {
+            this.registry = registry;
+            this.rule = rule;
+            this.zone = zone;
+            turn = dice.whole(0, 999);
+        }
+
+        @Override
+        public void update(Route route) {
+            eligible.clear();
+            listed =
+                    route.instances().stream()
+                            .map(registry::endpointOf)
+                            .filter(Endpoint::isListed)
+                            .toList();
+        }
+
+        /** Returns the endpoints among which a first attempt is shared. */
+        List<Endpoint> eligible(Wish wish) {
+            return eligible.computeIfAbsent(wish, this::filter);
+        }
+
+        private List<Endpoint> filter(Wish wish) {
+            List<Endpoint> left = rule.apply(listed, wish);
+            return zone == DeploymentRun.NO_ZONE
+                    ? left
+                    : Rule.prefer(left, it -> it.zone() == zone);
+        }
+
+        @Override
+        public Optional<Attempt> start(Wish wish, List<Target> tried) {
+            List<Endpoint> left =
+                    tried.isEmpty()
+                            ? eligible(wish)
+                            : Rule.prefer(eligible(wish), it -> !tried.contains(it.target()));
+            if (left.isEmpty()) {
+                return Optional.empty();
+            }
+            Endpoint chosen = left.get(left.size() == 1 ? 0 : turn++ % left.size());
+            return Optional.of(new Attempt(chosen, outcome -> {}, failure -> {}));
+        }
+
+        @Override
+        public List<Check> startChecks() {
+            return List.of();
+        }
+    }
+
+    /** The production class, driven in the way that the adapter for Spring drives it. */
+    final class Production implements Client {
+        private final Registry registry;
+        private final Rule rule;
+        private final int zone;
+        private final Timeline timeline;
+        private final Caller<Endpoint> caller;
+
+        Production(Registry registry, Rule rule, int zone, Dice dice, Timeline timeline) {
+            this.registry = registry;
+            this.rule = rule;
+            this.zone = zone;
+            this.timeline = timeline;
+            caller = Caller.create(Endpoint::target, dice::fraction);
+        }
+
+        @Override
+        public void update(Route route) {
+            List<Candidate<Endpoint>> candidates =
+                    route.candidates(it -> registry.endpointOf(it).copy()).stream()
+                            .map(this::describe)
+                            .toList();
+            caller.update(candidates, route.needed(), timeline.nanos());
+        }
+
+        private Candidate<Endpoint> describe(Candidate<Endpoint> candidate) {
+            Endpoint endpoint = candidate.instance();
+            return (endpoint.isListed() ? candidate : candidate.withPriority(Priority.STANDBY, 0))
+                    .withApiVersion(rule.usesVersions() ? "v" + endpoint.version() : "")
+                    .withInZone(endpoint.zone() == zone);
+        }
+
+        @Override
+        public Optional<Attempt> start(Wish wish, List<Target> tried) {
+            return caller.choose(applyRule(wish, tried), tried, timeline.nanos())
+                    .map(chosen -> attemptOf(caller.start(chosen, timeline.nanos())));
+        }
+
+        private List<Endpoint> applyRule(Wish wish, List<Target> tried) {
+            List<List<Endpoint>> results = new ArrayList<>();
+            for (Offer offer : Offer.values()) {
+                List<Endpoint> left = rule.apply(caller.offer(offer, timeline.nanos()), wish);
+                if (caller.isEnough(left, tried, timeline.nanos())) {
+                    return left;
+                }
+                results.add(left);
+            }
+            return List.of(Offer.CONNECTABLE, Offer.PREFERRED, Offer.ALL).stream()
+                    .map(offer -> results.get(offer.ordinal()))
+                    .filter(left -> !left.isEmpty())
+                    .findFirst()
+                    .orElse(List.of());
+        }
+
+        private Attempt attemptOf(Call<Endpoint> call) {
+            return new Attempt(
+                    call.instance(),
+                    outcome -> call.end(outcome, timeline.nanos()),
+                    failure -> call.end(failure, timeline.nanos()));
+        }
+
+        @Override
+        public List<Check> startChecks() {
+            List<Check> checks = new ArrayList<>();
+            for (Caller.Check it : caller.startChecks(timeline.nanos())) {
+                checks.add(
+                        new Check(
+                                it.target(),
+                                result -> caller.checked(it, result, timeline.nanos())));
+            }
+            return checks;
+        }
+    }
+}

@@ -1,0 +1,145 @@
+package io.gossipdiscovery.calls;
+
+import java.util.List;
+
+/**
+ * A service that runs in zones and sites, the applications that call it, and some trouble. All is
+ * well until {@link #TROUBLE_STARTS}, and calls are measured from then on.
+ *
+ * @param seed decides the requests of each run
+ */
+record Deployment(long seed, Layout layout, Clients clients, Trouble trouble) {
+    static final double TROUBLE_STARTS = 30;
+    static final double SECONDS = 180;
+
+    /**
+     * Where the service runs.
+     *
+     * @param local the number of instances in the site of the callers
+     * @param needed below this number of local instances, those of other sites stand in
+     * @param zones the local instances are spread over this many zones. If there are several, each
+     *     caller prefers its own
+     * @param standbys the other sites, in the order of failover
+     * @param unlisted the number of further local instances that only gossip knows, but not the
+     *     other registry of a migration
+     */
+    record Layout(int local, int needed, int zones, List<Standby> standbys, int unlisted) {}
+
+    /** Another site. If it has an ingress, callers see that in place of its instances. */
+    record Standby(int instances, boolean hasIngress) {}
+
+    /**
+     * The calling applications.
+     *
+     * @param rate the calls per second of each caller
+     * @param work the average time that a worker needs for a request
+     * @param load the utilization of the busiest instance before the trouble, at most
+     */
+    record Clients(
+            int callers,
+            double rate,
+            double work,
+            double timeout,
+            double load,
+            Retries retries,
+            Rule rule) {}
+
+    /** Whether a call is repeated once after a 5xx, a timeout or a failed connection. */
+    enum Retries {
+        NONE,
+        /** The load balancer learns which instance was tried, as with Spring's own retries. */
+        TOLD,
+        /** The application repeats the call, so the load balancer takes it for a new one. */
+        UNTOLD
+    }
+
+    /**
+     * What goes wrong.
+     *
+     * @param departed the number of local instances that leave the catalog
+     * @param victims the instances that show the symptom
+     * @param share the share of requests that a wrong answer hits
+     * @param seconds how long the symptom lasts
+     * @param period the time after which the symptom comes again
+     */
+    record Trouble(
+            int departed,
+            Victims victims,
+            Symptom symptom,
+            double share,
+            double seconds,
+            double period) {
+        boolean isActive(double now) {
+            return now >= TROUBLE_STARTS && (now - TROUBLE_STARTS) % period < seconds;
+        }
+
+        boolean isLasting() {
+            return seconds >= SECONDS - TROUBLE_STARTS;
+        }
+    }
+
+    enum Victims {
+        NOBODY,
+        FIRST_INSTANCE,
+        FIRST_ZONE,
+        /** The local instances that both registries list. */
+        LOCAL_SITE,
+        FIRST_STANDBY,
+        EVERYBODY;
+
+        boolean include(Endpoint endpoint) {
+            return switch (this) {
+                case NOBODY -> false;
+                case FIRST_INSTANCE -> endpoint.isLocal() && endpoint.number() == 0;
+                case FIRST_ZONE -> endpoint.isLocal() && endpoint.zone() == 0;
+                case LOCAL_SITE -> endpoint.isLocal() && endpoint.isListed();
+                case FIRST_STANDBY -> endpoint.site() == 1;
+                case EVERYBODY -> true;
+            };
+        }
+    }
+
+    /** How a victim fails. It stays in the catalog meanwhile. */
+    enum Symptom {
+        ANSWERS_404,
+        ANSWERS_429,
+        ANSWERS_502,
+        ANSWERS_503,
+        /** It accepts connections, and never answers. */
+        HANGS,
+        /** It refuses connections, as a stopped process does. */
+        REFUSES,
+        /** Attempts to connect time out, as they do if its machine is gone. */
+        SILENT;
+
+        boolean is4xx() {
+            return this == ANSWERS_404 || this == ANSWERS_429;
+        }
+
+        boolean preventsConnections() {
+            return this == REFUSES || this == SILENT;
+        }
+    }
+
+    /** Returns whether no instance is missing, and none does anything worse than a 4xx. */
+    boolean givesNoReasonToFailOver() {
+        return trouble.departed == 0
+                && (trouble.victims == Victims.NOBODY || trouble.symptom.is4xx());
+    }
+
+    /** Returns whether the instances of all sites give the same wrong answers for good. */
+    boolean failsAlikeEverywhere() {
+        return trouble.victims == Victims.EVERYBODY
+                && !trouble.symptom.is4xx()
+                && !trouble.symptom.preventsConnections()
+                && trouble.isLasting()
+                && !layout.standbys.isEmpty();
+    }
+
+    /** Returns whether some instances stop for good, while they remain listed. */
+    boolean hasStoppedInstances() {
+        return trouble.victims != Victims.NOBODY
+                && trouble.symptom == Symptom.REFUSES
+                && trouble.isLasting();
+    }
+}

@@ -1,0 +1,106 @@
+package io.gossipdiscovery.calls;
+
+import static io.gossipdiscovery.calls.Deployment.SECONDS;
+
+import io.gossipdiscovery.calls.Deployment.Clients;
+import io.gossipdiscovery.calls.Deployment.Layout;
+import io.gossipdiscovery.calls.Deployment.Retries;
+import io.gossipdiscovery.calls.Deployment.Standby;
+import io.gossipdiscovery.calls.Deployment.Symptom;
+import io.gossipdiscovery.calls.Deployment.Trouble;
+import io.gossipdiscovery.calls.Deployment.Victims;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Draws a {@link Deployment} from a seed. Layout, rules, retries and trouble combine freely. */
+final class DeploymentGenerator {
+    /** The calls per second of all callers stay below this, so that a run is quick. */
+    private static final double MAX_RATE = 100;
+
+    private final Dice dice;
+
+    private DeploymentGenerator(long seed) {
+        dice = new Dice(seed);
+    }
+
+    static Deployment generate(long seed) {
+        DeploymentGenerator generator = new DeploymentGenerator(seed);
+        Layout layout = generator.drawLayout();
+        Clients clients = generator.drawClients(0.5, generator.drawRetries(), generator.drawRule());
+        return new Deployment(seed, layout, clients, generator.drawTrouble(layout));
+    }
+
+    /**
+     * Draws a deployment whose local instances leave while the first standby site answers each call
+     * with 502. The second one is healthy and large enough. Nobody retries.
+     */
+    static Deployment withBrokenStandby(long seed) {
+        DeploymentGenerator generator = new DeploymentGenerator(seed);
+        Dice dice = generator.dice;
+        int local = dice.whole(1, 8);
+        List<Standby> standbys =
+                List.of(
+                        new Standby((int) dice.logUniform(1, 31), dice.chance(0.5)),
+                        new Standby(local + dice.whole(0, 4), dice.chance(0.5)));
+        return new Deployment(
+                seed,
+                new Layout(local, dice.chance(0.5) ? local : 1, 1, standbys, 0),
+                generator.drawClients(10, Retries.NONE, Rule.NONE),
+                new Trouble(
+                        local, Victims.FIRST_STANDBY, Symptom.ANSWERS_502, 1, SECONDS, SECONDS));
+    }
+
+    private Layout drawLayout() {
+        int local = dice.whole(1, 8);
+        int zones = dice.chance(0.3) ? Math.min(local, dice.whole(2, 3)) : 1;
+        int sites = dice.chance(0.65) ? dice.whole(1, 2) : 0;
+        List<Standby> standbys =
+                Stream.generate(() -> new Standby(dice.whole(1, 8), dice.chance(0.4)))
+                        .limit(sites)
+                        .toList();
+        int needed = sites > 0 && dice.chance(0.5) ? dice.whole((local + 1) / 2, local) : 1;
+        int unlisted = sites == 0 && dice.chance(0.5) ? dice.whole(1, local) : 0;
+        return new Layout(local, needed, zones, standbys, unlisted);
+    }
+
+    private Retries drawRetries() {
+        return dice.oneOf(List.of(Retries.NONE, Retries.NONE, Retries.TOLD, Retries.UNTOLD));
+    }
+
+    private Rule drawRule() {
+        return dice.chance(0.4) ? Rule.NONE : dice.oneOf(List.of(Rule.values()));
+    }
+
+    private Clients drawClients(double minRate, Retries retries, Rule rule) {
+        int callers = (int) dice.logUniform(1, 9);
+        double rate = dice.logUniform(minRate, MAX_RATE / callers);
+        double work = dice.logUniform(0.01, 0.5);
+        double timeout = work * dice.logUniform(20, 100);
+        return new Clients(callers, rate, work, timeout, dice.uniform(0.1, 0.8), retries, rule);
+    }
+
+    private Trouble drawTrouble(Layout layout) {
+        boolean hasStandby = !layout.standbys().isEmpty();
+        List<Victims> possible = new ArrayList<>(List.of(Victims.values()));
+        possible.removeIf(it -> it == Victims.FIRST_ZONE && layout.zones() == 1);
+        possible.removeIf(it -> it == Victims.FIRST_STANDBY && !hasStandby);
+        Victims victims = dice.oneOf(possible);
+
+        // A sick standby site matters only if it gets calls.
+        int departed = 0;
+        if (hasStandby && (victims == Victims.FIRST_STANDBY || dice.chance(0.3))) {
+            departed = dice.chance(0.4) ? layout.local() : dice.whole(1, layout.local());
+        }
+        Symptom symptom = dice.oneOf(List.of(Symptom.values()));
+        boolean isPartial =
+                !symptom.preventsConnections()
+                        && dice.chance(victims == Victims.EVERYBODY ? 0.8 : 0.3);
+        double share = isPartial ? dice.uniform(0.3, 1) : 1;
+        double seconds = dice.chance(0.5) ? SECONDS : dice.logUniform(2, 60);
+        boolean flaps = seconds < SECONDS && dice.chance(0.5);
+        double period = flaps ? seconds + dice.logUniform(2, 40) : SECONDS;
+        return new Trouble(departed, victims, symptom, share, seconds, period);
+    }
+}

@@ -1,0 +1,168 @@
+package io.gossipdiscovery.calls;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A service with equal instances, its callers, and one incident. Calls are measured from the start
+ * of the incident to the end of the scenario.
+ *
+ * @param seed decides the requests of each run
+ * @param seconds the length of a run
+ */
+record Scenario(long seed, Service service, Traffic traffic, Incident incident, double seconds) {
+    static final double FOR_EVER = Double.POSITIVE_INFINITY;
+
+    /**
+     * The instances.
+     *
+     * @param workers the number of requests on which an instance can work at the same time
+     * @param queueLimit with this many waiting requests, an instance answers with 503
+     * @param rateLimit above this many requests in a second, an instance answers with 429
+     * @param dropsAbandonedWork whether an instance stops working when the caller has given up
+     */
+    record Service(
+            int instances,
+            int workers,
+            int queueLimit,
+            int rateLimit,
+            boolean dropsAbandonedWork,
+            Optional<Cache> cache) {
+        static final int UNLIMITED = Integer.MAX_VALUE;
+
+        static Service of(int instances, int workers) {
+            return new Service(instances, workers, UNLIMITED, UNLIMITED, false, Optional.empty());
+        }
+    }
+
+    /** The cache that each instance has. Each request asks for one of the keys. */
+    record Cache(int keys, double timeToLive, double hitSeconds) {}
+
+    /**
+     * The calls.
+     *
+     * @param rate the calls per second of all callers together
+     * @param unreportedShare the share of calls whose end the caller never learns
+     */
+    record Traffic(
+            int callers,
+            double rate,
+            Work work,
+            Background background,
+            double timeout,
+            double unreportedShare) {
+        static Traffic of(int callers, double rate, Work work, double timeout) {
+            return new Traffic(callers, rate, work, Background.NONE, timeout, 0);
+        }
+
+        Traffic withTimeout(double seconds) {
+            return new Traffic(callers, rate, work, background, seconds, unreportedShare);
+        }
+    }
+
+    /**
+     * The time that a worker needs for a request. It is log-normal around one of two averages.
+     *
+     * @param heavyShare the share of requests that go to the costly endpoint
+     */
+    record Work(double seconds, double heavySeconds, double heavyShare, double sigma) {
+        static Work of(double seconds) {
+            return new Work(seconds, seconds, 0, 0.5);
+        }
+
+        double draw(Dice dice) {
+            return dice.logNormal(dice.chance(heavyShare) ? heavySeconds : seconds, sigma);
+        }
+    }
+
+    /**
+     * The requests that get no 200 from any instance.
+     *
+     * @param errorShare the share that gets a 500
+     * @param declinedShare the share that rightly gets a 302 or 404, which is no failure
+     * @param isAfterWork whether these answers come after the work instead of at once
+     */
+    record Background(double errorShare, double declinedShare, boolean isAfterWork) {
+        static final Background NONE = new Background(0, 0, false);
+
+        int drawStatus(Dice dice) {
+            double drawn = dice.fraction();
+            if (drawn < errorShare) {
+                return 500;
+            }
+            if (drawn < errorShare + declinedShare) {
+                return drawn < errorShare + declinedShare / 4 ? 302 : 404;
+            }
+            return 200;
+        }
+    }
+
+    /**
+     * What goes wrong, and when.
+     *
+     * @param sick the number of instances that have the fault, counted from the first one
+     * @param spike the factor by which the rate of calls rises during the incident
+     */
+    record Incident(Fault fault, int sick, double from, double to, double spike) {
+        static Incident ofOne(Fault fault, double from) {
+            return new Incident(fault, 1, from, FOR_EVER, 1);
+        }
+
+        boolean isActive(double now) {
+            return now >= from && now < to;
+        }
+    }
+
+    /**
+     * One request. Each balancer gets the same ones.
+     *
+     * @param status what a healthy instance answers
+     * @param luck from 0 to 1. A fault that hits a share of the requests hits those below it
+     */
+    record Request(
+            double time,
+            int caller,
+            double work,
+            int status,
+            int cacheKey,
+            boolean isReported,
+            double luck) {}
+
+    List<Request> requests(Dice dice) {
+        List<Request> requests = new ArrayList<>();
+        int keys = service.cache.map(Cache::keys).orElse(1);
+        double now = 0;
+        while (now < seconds) {
+            requests.add(
+                    new Request(
+                            now,
+                            dice.whole(0, traffic.callers - 1),
+                            traffic.work.draw(dice),
+                            traffic.background.drawStatus(dice),
+                            dice.whole(0, keys - 1),
+                            !dice.chance(traffic.unreportedShare),
+                            dice.fraction()));
+            now += dice.gap(traffic.rate * (incident.isActive(now) ? incident.spike : 1));
+        }
+        return requests;
+    }
+
+    double measuredCalls() {
+        return traffic.rate * (seconds - incident.from);
+    }
+
+    boolean isHealthy() {
+        return incident.fault instanceof Fault.None && incident.spike == 1;
+    }
+
+    /** Returns whether exactly one instance visibly fails all its calls, and never recovers. */
+    boolean hasOneBrokenInstance() {
+        boolean failsAll =
+                incident.fault instanceof Fault.Hang
+                        || incident.fault instanceof Fault.WrongStatus wrong
+                                && wrong.status() != 200
+                                && wrong.share() == 1;
+        return failsAll && incident.sick == 1 && incident.to > seconds;
+    }
+}

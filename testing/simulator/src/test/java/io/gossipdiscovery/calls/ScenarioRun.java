@@ -1,0 +1,107 @@
+package io.gossipdiscovery.calls;
+
+import io.gossipdiscovery.calls.Fault.ColdStart;
+import io.gossipdiscovery.calls.Scenario.Request;
+import io.gossipdiscovery.calls.Server.Answer;
+import io.gossipdiscovery.routing.Outcome;
+import io.gossipdiscovery.routing.Target;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Runs a {@link Scenario} once with one kind of balancer, and adds the result to a tally. */
+final class ScenarioRun {
+    private final Scenario scenario;
+    private final Tally tally;
+    private final List<Request> requests;
+    private final Timeline timeline = new Timeline();
+    private final List<Server> servers = new ArrayList<>();
+    private final List<Balancer> balancers = new ArrayList<>();
+    private final List<Target> accusedBefore = new ArrayList<>();
+    private int processes;
+
+    /** Runs with the same number have the same requests, whatever the balancer is. */
+    ScenarioRun(Scenario scenario, int number, Balancer.Factory factory, Tally tally) {
+        this.scenario = scenario;
+        this.tally = tally;
+        Dice dice = Dice.ofRun(scenario.seed(), number);
+        requests = scenario.requests(dice);
+        for (int i = 0; i < scenario.service().instances(); i++) {
+            Server server = start(i, ColdStart.NONE);
+            scenario.service().cache().ifPresent(cache -> server.warmUp(cache, dice));
+            servers.add(server);
+        }
+        for (int i = 0; i < scenario.traffic().callers(); i++) {
+            balancers.add(factory.create(dice.split(), timeline));
+        }
+    }
+
+    static Comparison compare(Scenario scenario) {
+        return Comparison.of(
+                scenario.measuredCalls(),
+                (run, it) -> new ScenarioRun(scenario, run, Balancer.Production::new, it).run(),
+                (run, it) -> new ScenarioRun(scenario, run, Balancer.RoundRobin::new, it).run());
+    }
+
+    void run() {
+        announce();
+        timeline.at(scenario.incident().from(), this::beginIncident);
+        for (Request request : requests) {
+            timeline.advanceTo(request.time());
+            call(request);
+        }
+        List<Target> accused = takeAccused();
+        tally.runs++;
+        tally.accusingRuns += accused.isEmpty() && accusedBefore.isEmpty() ? 0 : 1;
+        tally.namingRuns += accused.contains(servers.get(0).target()) ? 1 : 0;
+    }
+
+    private void beginIncident() {
+        accusedBefore.addAll(takeAccused());
+        Fault fault = scenario.incident().fault();
+        if (fault instanceof Fault.ScaleUp scaleUp) {
+            for (int i = 0; i < scaleUp.added(); i++) {
+                servers.add(start(servers.size(), scaleUp.coldStart()));
+            }
+            announce();
+        } else if (fault instanceof Fault.Rollout rollout) {
+            replace(0, rollout);
+        }
+    }
+
+    private void replace(int position, Fault.Rollout rollout) {
+        servers.set(position, start(position, rollout.coldStart()));
+        announce();
+        if (position + 1 < rollout.replaced()) {
+            timeline.at(timeline.now() + rollout.gap(), () -> replace(position + 1, rollout));
+        }
+    }
+
+    private Server start(int position, ColdStart coldStart) {
+        return new Server(scenario, position, new Target("stock-" + processes++, 80), coldStart);
+    }
+
+    private void announce() {
+        balancers.forEach(it -> it.update(List.copyOf(servers)));
+    }
+
+    private List<Target> takeAccused() {
+        return balancers.stream().flatMap(it -> it.takeAccused().stream()).toList();
+    }
+
+    private void call(Request request) {
+        Balancer.Choice choice = balancers.get(request.caller()).choose();
+        Answer answer = choice.server().answer(request);
+        double deadline = request.time() + scenario.traffic().timeout();
+        boolean isLate = answer.time() > deadline;
+        if (request.isReported()) {
+            // A read timeout and the cancellation by a time limiter are reported alike.
+            Outcome outcome = isLate ? Outcome.TIMEOUT : Outcome.ofHttpStatus(answer.status());
+            timeline.at(Math.min(answer.time(), deadline), () -> choice.onEnd().accept(outcome));
+        }
+        if (request.time() >= scenario.incident().from()) {
+            tally.count(!isLate && answer.isRight());
+            tally.callsToFirst += choice.server() == servers.get(0) ? 1 : 0;
+        }
+    }
+}
