@@ -30,7 +30,8 @@ import java.util.stream.StreamSupport;
 /** A headless Chromium that shows one page, and records its errors and requests. */
 final class Browser implements AutoCloseable {
     /** Generous: how long something takes is printed, not asserted. */
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    /** A failing instance gets so few calls that naming it can take more than a minute. */
+    private static final Duration LIMIT = Duration.ofMinutes(4);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 

@@ -47,6 +47,8 @@ class DemonstrationTest {
 
         demonstration.press("f");
         demonstration.startCalls();
-        browser.await("#called-less + ul [data-show='sample-app-4']", "calls failed; the others");
+        browser.await(
+                "#called-less + ul [data-show='sample-app-4']",
+                "calls failed or were declined; on the others");
     }
 }
