@@ -55,6 +55,7 @@ final class SiteProcess {
 
     private final String site;
     private final String network;
+    private final String weightFile;
     private final GossipConfig config;
     private final Map<String, GossipDiscovery> nodes = new ConcurrentHashMap<>();
     private final Map<String, LinkNode> linkNodes = new ConcurrentHashMap<>();
@@ -64,7 +65,9 @@ final class SiteProcess {
     /** Event loops report facts, and must not wait for the output. */
     private final Executor printer = Executors.newSingleThreadExecutor();
 
-    private SiteProcess(String site, String network, String cluster, boolean isPatient) {
+    private SiteProcess(
+            String site, String network, String cluster, boolean isPatient, String weightFile) {
+        this.weightFile = weightFile;
         this.site = site;
         this.network = network;
         GossipConfig lan =
@@ -81,9 +84,13 @@ final class SiteProcess {
                         : lan;
     }
 
-    /** The arguments are the site, the start of its addresses, the cluster, and "is patient". */
+    /**
+     * The arguments are the site, the start of its addresses, the cluster, "is patient" and the
+     * weight file.
+     */
     public static void main(String[] args) throws IOException {
-        var process = new SiteProcess(args[0], args[1], args[2], Boolean.parseBoolean(args[3]));
+        var process =
+                new SiteProcess(args[0], args[1], args[2], Boolean.parseBoolean(args[3]), args[4]);
         Executor commands = Executors.newCachedThreadPool();
         new BufferedReader(new InputStreamReader(System.in, UTF_8))
                 .lines()
@@ -181,7 +188,13 @@ final class SiteProcess {
                             parts[5]));
         }
         Map<String, String> own =
-                Map.of("name", site, "listen", network + node + ":" + Wan.LINK_PORT);
+                Map.of(
+                        "name",
+                        site,
+                        "listen",
+                        network + node + ":" + Wan.LINK_PORT,
+                        "weight-file",
+                        weightFile);
         linkNodes.put(node, LinkNode.start(node(node), SiteSettings.parse(own, settings)));
     }
 

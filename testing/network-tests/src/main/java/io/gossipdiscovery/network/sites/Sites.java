@@ -62,6 +62,7 @@ public final class Sites implements AutoCloseable {
         wan = new Wan(List.of(sites));
         directory = Files.createTempDirectory("sites");
         write("hosts", "127.0.0.1 localhost\n");
+        Stream.of(sites).forEach(site -> setWeight(site, 100));
     }
 
     /**
@@ -135,6 +136,11 @@ public final class Sites implements AutoCloseable {
         }
     }
 
+    /** Sets the percentage of its usual failover calls that a site takes. */
+    public void setWeight(String site, int percent) {
+        write(site + ".weight", percent + "\n");
+    }
+
     public Path directory() {
         return directory;
     }
@@ -166,7 +172,14 @@ public final class Sites implements AutoCloseable {
     /** Starts nodes whose addresses begin with {@code network}. Does not wait for them. */
     public void startAt(String site, String network, int... numbers) {
         ChildProcess process =
-                startMain(site, SiteProcess.class, site, network, CLUSTER, "" + isPatient);
+                startMain(
+                        site,
+                        SiteProcess.class,
+                        site,
+                        network,
+                        CLUSTER,
+                        "" + isPatient,
+                        directory.resolve(site + ".weight").toString());
         for (int node : numbers) {
             nodes(site).put(node, process);
             starts.add(send(site, node, "start " + node));

@@ -63,6 +63,37 @@ class LinkFaultIT {
                 });
     }
 
+    @Test
+    void noCallFailsWhileASiteIsDrainedAndBroughtBack() throws IOException {
+        try (Sites sites = Sites.three(true)) {
+            sites.register("us", "orders", 3, 4);
+            sites.register("ap", "orders", 3, 4);
+            sites.await("eu", called("orders"), sites.hosts("us", 3, 4));
+
+            Calls calls =
+                    sites.callDuring(
+                            "eu",
+                            3,
+                            "orders",
+                            () -> {
+                                sites.setWeight("us", 0);
+                                sites.await("eu", called("orders"), sites.hosts("ap", 3, 4));
+
+                                // A drained site is still the last resort.
+                                sites.deregister("ap", "orders", 3, 4);
+                                sites.await("eu", called("orders"), sites.hosts("us", 3, 4));
+                                sites.register("ap", "orders", 3, 4);
+                                sites.await("eu", called("orders"), sites.hosts("ap", 3, 4));
+
+                                sites.setWeight("us", 100);
+                                sites.await("eu", called("orders"), sites.hosts("us", 3, 4));
+                            });
+
+            System.out.printf("A site was drained and brought back: %s%n", calls);
+            assertThat(calls.failed()).as("%s", calls).isZero();
+        }
+    }
+
     private static void noCallFailsAfter(String name, Consumer<Sites> fault) throws IOException {
         try (Sites sites = new Sites(true, "eu", "us")) {
             link(sites);
