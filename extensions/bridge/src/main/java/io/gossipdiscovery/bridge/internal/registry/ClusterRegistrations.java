@@ -127,6 +127,16 @@ public final class ClusterRegistrations {
                 .toList();
     }
 
+    /** Returns whether another bridge holds a client whose heartbeats are not overdue there. */
+    boolean isRenewedElsewhere(Instance.Key key) {
+        return clients(key.service()).stream()
+                .filter(it -> it.instance().id().equals(key.id()) && !it.node().equals(node.self()))
+                .anyMatch(
+                        it ->
+                                !it.isOrphan()
+                                        && it.hold().orElseThrow().holding() == Holding.ELSEWHERE);
+    }
+
     /** Returns whether any bridge vouches for a client. */
     boolean isVouchedFor(Instance.Key key) {
         return clients(key.service()).stream()

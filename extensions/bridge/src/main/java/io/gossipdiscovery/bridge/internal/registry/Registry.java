@@ -261,7 +261,10 @@ public final class Registry {
             if (hasLostHolder && lease.port.verdict == Verdict.NONE) {
                 lease.extend(clock.seconds()); // its heartbeats may have gone there
             }
-            if (isPreserving && lease.isListed() && !lease.isExpired()) {
+            // An expired copy would take the place of another bridge's copy when that bridge stops.
+            if (lease.holding == Holding.OVERDUE
+                            && cluster.isRenewedElsewhere(lease.instance().key())
+                    || isPreserving && lease.isListed() && !lease.isExpired()) {
                 lease.preserve(clock.seconds());
             }
             if (lease.isMember() && cluster.isAlsoMember(lease)) {
