@@ -5,6 +5,7 @@ import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.loadbalancer.ConnectionCheck;
 import io.gossipdiscovery.spring.internal.loadbalancer.FailoverHeader;
 import io.gossipdiscovery.spring.internal.loadbalancer.IncomingRequest;
+import io.gossipdiscovery.spring.internal.loadbalancer.MissingRouteFilter;
 import io.gossipdiscovery.spring.internal.loadbalancer.Resender;
 import io.gossipdiscovery.spring.internal.loadbalancer.ResendingWebClientFilter;
 import io.gossipdiscovery.spring.internal.loadbalancer.ResendingWebFluxGateway;
@@ -113,6 +114,16 @@ public final class GossipReactiveAutoConfiguration {
         @ConditionalOnMissingBean
         WebFluxGatewayFilter gossipWebFluxGatewayFilter() {
             return new WebFluxGatewayFilter();
+        }
+
+        @Bean
+        @ConditionalOnProperty("spring.cloud.gateway.server.webflux.discovery.locator.enabled")
+        @ConditionalOnMissingBean
+        MissingRouteFilter gossipMissingRouteFilter(
+                GossipNode node,
+                ApplicationRouting routing,
+                LoadBalancerClientFactory loadBalancers) {
+            return new MissingRouteFilter(node, routing, loadBalancers);
         }
 
         @Bean

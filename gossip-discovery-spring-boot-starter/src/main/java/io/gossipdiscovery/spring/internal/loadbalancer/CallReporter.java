@@ -101,14 +101,19 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         Response<ServiceInstance> chosen = completion.getLoadBalancerResponse();
         if (completion.status() == CompletionContext.Status.DISCARD
                 && (chosen == null || chosen.getServer() == null)) {
-            caller.foundNoInstance(System.nanoTime());
-            log.update();
+            foundNoInstance();
         }
         if (exception == null) {
             answered(request, completion.getClientResponse());
         } else {
             failed(request, exception);
         }
+    }
+
+    /** Counts a call that has failed because the service has no instance. */
+    void foundNoInstance() {
+        caller.foundNoInstance(System.nanoTime());
+        log.update();
     }
 
     /** Takes an attempt that has got a response, in any of the forms in which clients report it. */
