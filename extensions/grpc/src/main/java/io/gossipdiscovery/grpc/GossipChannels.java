@@ -1,6 +1,7 @@
 package io.gossipdiscovery.grpc;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.grpc.internal.GossipPolicyProvider;
 import io.gossipdiscovery.grpc.internal.InstanceSource;
 import io.gossipdiscovery.routing.Router;
@@ -9,6 +10,8 @@ import io.grpc.Grpc;
 import io.grpc.ManagedChannelBuilder;
 
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Builds gRPC channels that find their servers through a node. Thread-safe.
@@ -51,7 +54,20 @@ public final class GossipChannels {
             GossipDiscovery node, Router router, String target, ChannelCredentials credentials) {
         Optional<GossipDiscovery> running = Optional.of(node);
         ManagedChannelBuilder<?> builder = Grpc.newChannelBuilder(target, credentials);
-        new InstanceSource(service -> node.catalog(), () -> running, router).addTo(builder);
+        new InstanceSource(service -> firstView(node), () -> running, router).addTo(builder);
         return builder.defaultLoadBalancingPolicy(GossipPolicyProvider.policyFor(target));
+    }
+
+    /**
+     * Waits up to 5 s while a new node joins, so that the first call does not find an empty
+     * catalog.
+     */
+    private static Catalog firstView(GossipDiscovery node) {
+        while (node.isRunning()
+                && node.diagnostics().isJoining()
+                && !Thread.currentThread().isInterrupted()) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
+        }
+        return node.catalog();
     }
 }

@@ -6,13 +6,13 @@ import io.gossipdiscovery.spring.internal.discovery.LazyCopy;
 import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
 import io.gossipdiscovery.spring.node.GossipNode;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * Looks up service instances in the node's catalog, and returns those that a {@link Router}
@@ -59,17 +59,11 @@ public class GossipDiscoveryClient implements DiscoveryClient {
         return router;
     }
 
-    /** Returns whether a look-up returns without waiting for the node to join. */
-    boolean isReady() {
-        return node.isCatalogReady();
-    }
-
     /**
-     * Starts the node if necessary, and returns a future that completes when {@link #isReady} is
-     * true.
+     * Returns whether the look-up of a service, or of all if it is null, returns without waiting.
      */
-    CompletableFuture<Void> whenReady() {
-        return node.whenCatalogReady();
+    boolean isReady(@Nullable String service) {
+        return node.isCatalogReady(service);
     }
 
     @Override

@@ -1,5 +1,8 @@
 package io.gossipdiscovery.spring.discovery;
 
+import io.gossipdiscovery.spring.internal.node.FirstView;
+
+import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 
@@ -27,12 +30,12 @@ public class GossipReactiveDiscoveryClient implements ReactiveDiscoveryClient {
 
     @Override
     public Flux<ServiceInstance> getInstances(String serviceId) {
-        return lookUp(() -> client.getInstances(serviceId));
+        return lookUp(serviceId, () -> client.getInstances(serviceId));
     }
 
     @Override
     public Flux<String> getServices() {
-        return lookUp(client::getServices);
+        return lookUp(null, client::getServices);
     }
 
     @Override
@@ -45,20 +48,25 @@ public class GossipReactiveDiscoveryClient implements ReactiveDiscoveryClient {
         return client.getOrder();
     }
 
-    private <T> Flux<T> lookUp(Supplier<List<T>> answer) {
+    private <T> Flux<T> lookUp(@Nullable String service, Supplier<List<T>> answer) {
         return Flux.defer(
                 () ->
-                        client.isReady()
+                        client.isReady(service)
                                 ? Flux.fromIterable(answer.get())
-                                :
-                                // The start of the node may block. The wait for its first view
-                                // holds no thread.
-                                Mono.fromSupplier(client::whenReady)
-                                        .subscribeOn(Schedulers.boundedElastic())
-                                        .flatMap(Mono::fromFuture)
-                                        .then(
-                                                Mono.fromSupplier(answer)
-                                                        .subscribeOn(Schedulers.boundedElastic()))
-                                        .flatMapIterable(list -> list));
+                                : whenReady(service)
+                                        .publishOn(Schedulers.boundedElastic())
+                                        .flatMapIterable(any -> answer.get()));
+    }
+
+    /**
+     * Starts the node, which may block, and then waits for its first view without holding a thread.
+     */
+    private Mono<Long> whenReady(@Nullable String service) {
+        return reactiveProbe()
+                .subscribeOn(Schedulers.boundedElastic())
+                .onErrorComplete(any -> client.isReady(service)) // a stopped node has its last view
+                .thenMany(Flux.interval(FirstView.POLL_INTERVAL))
+                .filter(any -> client.isReady(service))
+                .next();
     }
 }

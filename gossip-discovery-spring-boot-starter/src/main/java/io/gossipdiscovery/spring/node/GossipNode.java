@@ -17,7 +17,6 @@ import org.springframework.context.SmartLifecycle;
 
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -142,17 +141,6 @@ public final class GossipNode implements SmartLifecycle, AutoCloseable {
         return awaitView(service);
     }
 
-    /**
-     * Returns a future that completes when {@link #awaitCatalog} no longer blocks. Starts the node
-     * on the calling thread if it has never run.
-     *
-     * @throws StartFailedException if this call starts the node, and it cannot listen
-     */
-    public CompletableFuture<Void> whenCatalogReady() {
-        FirstView view = startedView();
-        return view == null ? CompletableFuture.completedFuture(null) : view.whenOver();
-    }
-
     /** Returns the time since the node last started, or zero if it has never run. */
     public Duration timeSinceStart() {
         FirstView view = firstView;
@@ -174,10 +162,15 @@ public final class GossipNode implements SmartLifecycle, AutoCloseable {
         return firstView;
     }
 
-    /** Returns whether {@link #awaitCatalog} returns without blocking. */
-    public boolean isCatalogReady() {
+    /**
+     * Returns whether {@link #awaitCatalog} returns without blocking. That is false until the node
+     * has started.
+     *
+     * @param service the service to look up, or null for all services
+     */
+    public boolean isCatalogReady(@Nullable String service) {
         FirstView view = firstView;
-        return view == null ? isClosed : view.isOver();
+        return view == null ? isClosed : view.isReady(service);
     }
 
     private synchronized void startIfNew() {

@@ -98,13 +98,13 @@ class GossipNodeTest {
     void anEarlyLookUpStartsTheNodeAndEndsIfNoSeedAnswers() {
         GossipConfig config = GossipConfig.local().seeds("127.0.0.1:1");
         try (GossipNode alone = new GossipNode(config, Duration.ZERO)) {
-            assertThat(alone.isCatalogReady()).isFalse();
+            assertThat(alone.isCatalogReady(null)).isFalse();
 
             await().atMost(Duration.ofSeconds(30))
                     .until(() -> alone.awaitCatalog().services().isEmpty());
 
             assertThat(alone.isRunning()).isTrue();
-            assertThat(alone.isCatalogReady()).isTrue();
+            assertThat(alone.isCatalogReady(null)).isTrue();
         }
     }
 

@@ -145,7 +145,8 @@ public final class InstanceLookup {
     private void use(List<ServiceInstance> found) {
         // If the node is not ready, another client has answered, and this call must not wait for
         // gossip.
-        if (node.isCatalogReady() && found.equals(gossip.getInstances(service.service()))) {
+        if (node.isCatalogReady(service.service())
+                && found.equals(gossip.getInstances(service.service()))) {
             service.useGossip(node.catalog());
         } else {
             service.useOther(found, node.catalog());
@@ -274,7 +275,7 @@ public final class InstanceLookup {
                 .flatMap(
                         hasFixed ->
                                 !hasFixed
-                                                && node.isCatalogReady()
+                                                && node.isCatalogReady(service.service())
                                                 && service.useGossip(
                                                         node.awaitCatalog(service.service()))
                                         ? Mono.empty()

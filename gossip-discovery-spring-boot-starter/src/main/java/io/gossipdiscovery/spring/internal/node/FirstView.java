@@ -1,6 +1,7 @@
 package io.gossipdiscovery.spring.internal.node;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.spi.Printable;
 
 import org.jspecify.annotations.Nullable;
@@ -11,11 +12,12 @@ import org.springframework.util.ClassUtils;
 import reactor.core.scheduler.Schedulers;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 /**
  * Lets look-ups wait until a node that has just started knows what its seeds know. The time limit
@@ -31,7 +33,8 @@ public final class FirstView {
     /** Maximum number of services that warnings name. Further services cause no warning. */
     private static final int MAX_WARNINGS = 64;
 
-    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+    /** How often a waiting look-up checks whether it may continue. */
+    public static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
     private static final boolean HAS_REACTOR =
             ClassUtils.isPresent(
@@ -45,7 +48,6 @@ public final class FirstView {
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
     private volatile boolean isOver;
     private volatile boolean hasView;
-    private @Nullable CompletableFuture<Void> end; // guarded by this
 
     public FirstView(GossipDiscovery node, Duration joinTimeout) {
         this.node = node;
@@ -62,12 +64,16 @@ public final class FirstView {
         return Duration.ofNanos(System.nanoTime() - startNanos);
     }
 
-    /** Returns whether {@link #await} returns at once on any thread. */
-    public boolean isOver() {
+    /**
+     * Returns whether {@link #await} returns at once on any thread.
+     *
+     * @param service the service that is looked up, or null if the caller asks for all of them
+     */
+    public boolean isReady(@Nullable String service) {
         if (!isOver && !isExpected()) {
             isOver = true;
         }
-        return isOver;
+        return isOver && (elapsed().compareTo(limit(joinTimeout)) >= 0 || !isInDoubt(service));
     }
 
     /**
@@ -77,62 +83,48 @@ public final class FirstView {
      * @param service the service that is looked up, or null if the caller asks for all of them
      */
     public void await(@Nullable String service) {
-        if (!isOver() && !isEventLoop()) {
-            block();
+        while (!isReady(service) && canBlock()) {
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
-        if (service != null && isInDoubt(service)) {
-            awaitService(service);
-        } else if (!hasView) {
-            warnIfUnknown(service);
+        if (hasView) {
+            return;
+        }
+        if (!node.diagnostics().hasView() || isInDoubt(service)) {
+            warn(service);
+        } else if (elapsed().compareTo(limit(joinTimeout)) >= 0 && !isInDoubt(null)) {
+            hasView = true;
         }
     }
 
     /**
-     * Returns whether a service is missing while a seed is, within the time limit. The view may
-     * then come from a node that has just started too. On loopback, some default seeds are always
-     * missing.
+     * Returns whether the answer would be empty while a seed is missing. The view may then come
+     * from a node that has just started too. On loopback, some default seeds are always missing.
      */
-    private boolean isInDoubt(String service) {
-        return elapsed().compareTo(limit(joinTimeout)) < 0 && lacksServiceAndSeed(service);
-    }
-
-    private boolean lacksServiceAndSeed(String service) {
+    private boolean isInDoubt(@Nullable String service) {
         return node.isRunning()
                 && !node.self().address().isLoopback()
-                && node.catalog().all(service).isEmpty()
+                && !knowsOtherInstance(service)
                 && !node.diagnostics().explainSeeds().isEmpty();
     }
 
-    private void awaitService(String service) {
-        while (isInDoubt(service) && !isEventLoop() && !Thread.currentThread().isInterrupted()) {
-            LockSupport.parkNanos(POLL_NANOS);
-        }
-        if (lacksServiceAndSeed(service)) {
-            warn(service);
-        }
+    /**
+     * The instances of this node, and those that are still starting, say nothing about the cluster.
+     */
+    private boolean knowsOtherInstance(@Nullable String service) {
+        Catalog catalog = node.catalog();
+        return (service == null ? catalog.services() : List.of(service))
+                .stream()
+                        .flatMap(
+                                it ->
+                                        Stream.concat(
+                                                catalog.all(it).stream(),
+                                                catalog.remote(it).stream()))
+                        .anyMatch(
+                                it -> it.isUp() && (it.isHeld() || !it.node().equals(node.self())));
     }
 
-    /** Returns a future that completes when the wait is over. All such futures share one thread. */
-    public synchronized CompletableFuture<Void> whenOver() {
-        if (isOver()) {
-            return CompletableFuture.completedFuture(null);
-        }
-        if (end == null) {
-            end = CompletableFuture.runAsync(this::block, FirstView::startThread);
-        }
-        return end.copy();
-    }
-
-    private static void startThread(Runnable task) {
-        Thread thread = new Thread(task, "gossip-first-view");
-        thread.setDaemon(true);
-        thread.start();
-    }
-
-    private void block() {
-        while (!isOver() && !Thread.currentThread().isInterrupted()) {
-            LockSupport.parkNanos(POLL_NANOS);
-        }
+    private static boolean canBlock() {
+        return !isEventLoop() && !Thread.currentThread().isInterrupted();
     }
 
     private boolean isExpected() {
@@ -143,14 +135,6 @@ public final class FirstView {
         return node.isRunning() && !isComplete && elapsed().toNanos() < limitNanos;
     }
 
-    private void warnIfUnknown(@Nullable String service) {
-        if (node.diagnostics().hasView()) {
-            hasView = true;
-        } else {
-            warn(service);
-        }
-    }
-
     private void warn(@Nullable String service) {
         String what =
                 service == null ? "all services" : "the service '" + Printable.of(service) + "'";
@@ -158,7 +142,7 @@ public final class FirstView {
             log.warn(
                     "A look-up of {} was answered before this node had learned the cluster from another node, so instances may be missing. {}",
                     what,
-                    !isEventLoop() && !Thread.currentThread().isInterrupted()
+                    canBlock()
                             ? "If other nodes are running, check gossip.discovery.seeds. To wait longer, set gossip.discovery.join.timeout."
                             : "It could not wait, because its thread is an event loop or was interrupted. On an event loop, use ReactiveDiscoveryClient.");
         }

@@ -97,14 +97,30 @@ class FirstViewTest {
         Thread thread = new Thread(lookUp);
 
         try (GossipDiscovery fresh = network.start(plain.bind("10.0.0.2", 7946), List::of)) {
-            node.awaitCatalog();
+            await().atMost(LIMIT).until(node.discovery().diagnostics()::hasView);
             assertThat(fresh.members()).hasSize(2);
+            var reactive =
+                    new GossipReactiveDiscoveryClient(
+                            new GossipDiscoveryClient(node, 0, List.of()));
+            var services =
+                    reactive.getServices()
+                            .collectList()
+                            .subscribeOn(Schedulers.single())
+                            .toFuture();
+            var instances =
+                    reactive.getInstances("stock")
+                            .count()
+                            .subscribeOn(Schedulers.single())
+                            .toFuture();
+            assertThat(node.isCatalogReady(null)).isFalse();
             thread.start();
             await().atMost(LIMIT).until(() -> thread.getState() == Thread.State.TIMED_WAITING);
 
             try (GossipDiscovery late = network.start(plain.bind("10.0.0.4", 7946), both)) {
                 late.register(Instance.of("stock", "stock-1", "10.0.0.4", 8080));
                 assertThat(lookUp).succeedsWithin(LIMIT).matches(it -> it.all("stock").size() == 1);
+                assertThat(services).succeedsWithin(LIMIT).isEqualTo(List.of("stock"));
+                assertThat(instances).succeedsWithin(LIMIT).isEqualTo(1L);
             }
         }
     }
@@ -114,7 +130,7 @@ class FirstViewTest {
         GossipDiscoveryClient client = client(Duration.ZERO);
 
         assertThat(client.getInstances("stock")).isEmpty();
-        assertThat(node.isCatalogReady()).isTrue();
+        assertThat(node.isCatalogReady("stock")).isTrue();
         assertThat(client.getInstances("stock")).isEmpty();
 
         assertThat(output).containsOnlyOnce("A look-up of the service 'stock'");
@@ -131,7 +147,7 @@ class FirstViewTest {
                                 .block(LIMIT))
                 .isEmpty();
 
-        assertThat(node.isCatalogReady()).isFalse();
+        assertThat(node.isCatalogReady("stock")).isFalse();
         assertThat(output).contains("the service 'stock'", "ReactiveDiscoveryClient");
     }
 
