@@ -110,8 +110,11 @@ public final class Route {
         NO_PORT("it has no port"),
         /** The node of the instance has failed and come back several times. */
         FLAPPING("it has failed and come back several times"),
-        /** The node of the instance does not reply. */
-        SUSPECT("its node does not reply"),
+        /**
+         * The node of the instance does not reply, or the bridge that holds it has lost touch with
+         * it.
+         */
+        SUSPECT("it has stopped replying or sending heartbeats"),
         /** The instance is about to stop, or has just become unready or been put on hold. */
         DRAINING("it is about to stop or to go out of service"),
         /** Most calls to the instance and its siblings fail, and another priority does better. */

@@ -171,9 +171,9 @@ final class ServicesCommand extends ClusterCommand {
             return "no: " + reason.text();
         }
         if (entry.status() != MemberStatus.ALIVE) {
-            return entry.site().isEmpty()
-                    ? "yes, but it does not reply"
-                    : "yes, but " + Route.Reason.SITE_SILENT.text();
+            Route.Reason doubt =
+                    entry.site().isEmpty() ? Route.Reason.SUSPECT : Route.Reason.SITE_SILENT;
+            return "yes, but " + doubt.text();
         }
         return route.isFallback() ? "yes: there is no better one" : "yes";
     }

@@ -51,10 +51,16 @@ public final class KeyWarnings {
         log.warn("Cannot exchange packets with {}: {}", other, text);
     }
 
-    /** Returns the last key mismatch warning logged about this address, or null if none. */
-    public @Nullable String about(Address other) {
+    /**
+     * Returns the key mismatch that was recently logged about this address, or null if none was.
+     */
+    public @Nullable String about(Address other, long nowNanos) {
         Warning warning = warnings.get(other.host());
-        return warning != null && warning.other.equals(other) ? warning.text : null;
+        return warning != null
+                        && warning.other.equals(other)
+                        && nowNanos - warning.nanos < REPEAT_NANOS
+                ? warning.text
+                : null;
     }
 
     private static String text(int ownKey, int otherKey) {

@@ -16,6 +16,7 @@ import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.messaging.UserEvent;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /** Bounded diagnostic history of a node: events, member histories and statistics. Thread-safe. */
 public final class History implements SwimListener {
@@ -253,11 +255,22 @@ public final class History implements SwimListener {
         }
         if (report.isAnswered()) {
             lastReply = now();
-            if (!isIsolated && isolatedSince != null) {
+            if (!isIsolated && isolatedSince != null && !suspectsMostPeers()) {
                 add(new HistoryEntry(now(), Kind.RECONNECTED, null).withStart(isolatedSince));
                 isolatedSince = null;
             }
         }
+    }
+
+    /** A node that reaches only a few of its peers will soon consider itself isolated again. */
+    private boolean suspectsMostPeers() {
+        List<Member> peers =
+                members.values().stream()
+                        .flatMap(it -> Stream.ofNullable(it.latest))
+                        .filter(it -> it.status().isLive() && !it.id().equals(self))
+                        .toList();
+        return 2 * peers.stream().filter(it -> it.status() == MemberStatus.SUSPECT).count()
+                > peers.size();
     }
 
     /**

@@ -44,6 +44,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -100,6 +101,9 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
 
     /** Whether a failed engine had events that were not confirmed. Used by the supervisor. */
     private boolean hasLostEvents;
+
+    /** The latest check of the advertised address that another node has caused. */
+    private volatile Future<?> addressCheck = CompletableFuture.completedFuture(null);
 
     private Node(
             GossipConfig config,
@@ -177,8 +181,11 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
      */
     @Override
     public void askedForId(Address from) {
-        if (!joined.isDone()) {
-            threads.background().execute(() -> reconsiderAddress(List.of(from), false));
+        // A node repeats its request, so one that arrives during another one's check can be
+        // skipped.
+        if (!joined.isDone() && addressCheck.isDone()) {
+            addressCheck =
+                    threads.background().submit(() -> reconsiderAddress(List.of(from), false));
         }
     }
 

@@ -110,7 +110,7 @@ final class PeerSearch {
             for (Address address : answer.addresses()) {
                 boolean isMember =
                         view.member(address).filter(it -> it.status().isLive()).isPresent();
-                if (!isMember || keyWarnings.about(address) != null) {
+                if (!isMember || keyWarnings.about(address, System.nanoTime()) != null) {
                     lines.add(address + " (" + reason(address) + ")");
                 }
             }
@@ -123,7 +123,7 @@ final class PeerSearch {
         if (conflict != null) {
             return conflict;
         }
-        String keyWarning = keyWarnings.about(address);
+        String keyWarning = keyWarnings.about(address, System.nanoTime());
         return keyWarning != null ? keyWarning : failures.getOrDefault(address, "no reply");
     }
 

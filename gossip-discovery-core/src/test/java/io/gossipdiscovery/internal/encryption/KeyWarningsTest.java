@@ -33,8 +33,9 @@ class KeyWarningsTest {
     void eachWarningNamesTheSetting(int ownKey, int otherKey, String text) {
         warnings.keysDiffer(OTHER, ownKey, otherKey, 0);
 
-        assertThat(warnings.about(OTHER)).contains(text);
-        assertThat(warnings.about(OTHER.withPort(1))).isNull();
+        assertThat(warnings.about(OTHER, 0)).contains(text);
+        assertThat(warnings.about(OTHER, Duration.ofHours(1).toNanos())).isNull();
+        assertThat(warnings.about(OTHER.withPort(1), 0)).isNull();
     }
 
     @Test
@@ -57,6 +58,6 @@ class KeyWarningsTest {
 
         Address later = Address.parse("10.0.1.1:7946");
         warnings.keysDiffer(later, 1, 2, Duration.ofMinutes(10).toNanos());
-        assertThat(warnings.about(later)).isNotNull();
+        assertThat(warnings.about(later, Duration.ofMinutes(10).toNanos())).isNotNull();
     }
 }
