@@ -214,8 +214,10 @@ class RegistryTest {
         Side b = second();
         assertThat(b.registry.renew(KEY, 100)).isNotNull();
         a.awaitCopiesOfOthers(1);
-        a.pass(182);
-        a.awaitHolding(Holding.EXPIRED);
+        a.pass(70);
+        await().until(() -> a.node.catalog().all("orders").get(0).node().equals(b.node.self()));
+        a.pass(3600);
+        a.awaitHolding(Holding.OVERDUE);
 
         assertThat(a.node.route("orders").isFallback()).isFalse();
         assertThat(Nodes.ids(b.node, "orders")).containsExactly("one");
