@@ -38,14 +38,16 @@ public final class EncryptionKey {
     private static final String READ_ONLY_PREFIX = "read-";
 
     private final int mark;
-    private final SecretKey aes;
+
+    /** The key from which those of the sessions are derived. It encrypts nothing itself. */
+    private final SecretKey clusterKey;
 
     /** The key that is derived from this one, or null if this is plain or read-only itself. */
     private final @Nullable EncryptionKey readOnly;
 
-    private EncryptionKey(int mark, byte[] aes, @Nullable EncryptionKey readOnly) {
+    private EncryptionKey(int mark, byte[] clusterKey, @Nullable EncryptionKey readOnly) {
         this.mark = mark;
-        this.aes = new SecretKeySpec(aes, "AES");
+        this.clusterKey = new SecretKeySpec(clusterKey, "HmacSHA256");
         this.readOnly = readOnly;
     }
 
@@ -137,8 +139,8 @@ public final class EncryptionKey {
         return readOnly == null ? this : readOnly;
     }
 
-    SecretKey aes() {
-        return aes;
+    SecretKey clusterKey() {
+        return clusterKey;
     }
 
     /** Returns the key's one-byte id in hex, or {@code plain}. Never includes the secret. */

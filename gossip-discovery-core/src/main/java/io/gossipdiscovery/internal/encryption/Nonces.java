@@ -18,7 +18,11 @@ import java.util.random.RandomGenerator;
  * show that the process may have been restored from a snapshot.
  */
 final class Nonces {
-    static final int BYTES = 12;
+    /** The size of a session id, from which the key of the session is derived. */
+    static final int SESSION_BYTES = 16;
+
+    /** The size of a session id and a packet counter. */
+    static final int BYTES = SESSION_BYTES + Integer.BYTES;
 
     /** If the two clocks move apart by more than this between two packets, new sessions start. */
     private static final long MAX_DRIFT_MILLIS = 100;
@@ -71,7 +75,8 @@ final class Nonces {
     }
 
     private final class Session {
-        private long id;
+        private long idHigh;
+        private long idLow;
 
         /**
          * Number of the next packet. At 0, which includes an overflow, the session gets a new id.
@@ -80,12 +85,17 @@ final class Nonces {
 
         private byte[] next(long nowNanos) {
             if (counter == 0) {
+                idHigh = random.nextLong();
                 // Includes the time, because a copy has the same state of the random generator.
-                id =
+                idLow =
                         random.nextLong()
                                 ^ WireFormat.mix(WireFormat.mix(nowNanos) ^ wallClock.millis());
             }
-            return ByteBuffer.allocate(BYTES).putLong(id).putInt(counter++).array();
+            return ByteBuffer.allocate(BYTES)
+                    .putLong(idHigh)
+                    .putLong(idLow)
+                    .putInt(counter++)
+                    .array();
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.encryption;
 
+import io.gossipdiscovery.internal.encryption.SessionKeys.SessionKey;
 import io.gossipdiscovery.internal.swim.message.InvalidPacketException;
 import io.gossipdiscovery.internal.swim.message.PacketPrefix;
 import io.gossipdiscovery.internal.swim.message.Rejection;
@@ -8,12 +9,16 @@ import io.gossipdiscovery.internal.swim.message.WireFormat;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.spi.LruMap;
 
+import org.jspecify.annotations.Nullable;
+
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.Map;
+import java.util.UUID;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
@@ -24,7 +29,7 @@ import javax.crypto.spec.GCMParameterSpec;
  * Encrypts and decrypts the packets of one node with AES-256-GCM. Accepts each packet only once.
  *
  * <pre>
- * "GS" | key id (1 byte) | other keys (1) | session (8) | counter (4) | ciphertext | tag (12)
+ * "GS" | key id (1 byte) | other keys (1) | session (16) | counter (4) | ciphertext | tag (12)
  * </pre>
  *
  * <p>The byte for the other keys is {@link KeyRing#otherMarks}. During a key rotation, the two
@@ -33,23 +38,25 @@ import javax.crypto.spec.GCMParameterSpec;
  * <p>This format is the same in all wire versions. The versions are part of the ciphertext, so
  * nobody without the key can change them.
  *
- * <p>Session and counter are the nonce, see {@link Nonces}.
+ * <p>The session selects the {@linkplain SessionKeys key}. Its second half and the counter are the
+ * {@linkplain Nonces nonce}. A session is remembered only after one of its packets has been
+ * authenticated, so forged ids displace nothing.
  *
  * <p>A restart clears the record of received packets, but the protocol rejects packets addressed to
  * the previous process. Not thread-safe, except where noted.
  */
 public final class PacketCipher {
     /** Number of bytes that encryption adds to a packet. */
-    public static final int ADDED_BYTES = 14;
+    public static final int ADDED_BYTES = 22;
 
     /** The letters "GS", with which each encrypted packet starts. */
     static final short MAGIC = 0x4753;
 
-    private static final int HEADER_BYTES = 16;
+    private static final int HEADER_BYTES = 24;
     private static final int KEY_AT = 2;
     private static final int OTHER_KEYS_AT = 3;
-    private static final int NONCE_AT = 4;
-    private static final int NONCE_BYTES = Nonces.BYTES;
+    private static final int SESSION_AT = 4;
+    private static final int NONCE_BYTES = 12;
     private static final int TAG_BYTES = 12;
 
     /**
@@ -61,8 +68,11 @@ public final class PacketCipher {
     private final PacketPrefix prefix;
     private final Nonces nonces;
 
-    /** Packet numbers already received, by the sender's session id. Used to reject replays. */
-    private final Map<Long, ReplayWindow> sessions;
+    private final SessionKeys sessionKeys = new SessionKeys();
+    private final Map<TransportKind, SessionKey> ownSessions = new EnumMap<>(TransportKind.class);
+
+    /** The sessions of other nodes by their ids. */
+    private final Map<UUID, Session> sessions;
 
     /** For each peer, the two bytes about its list of keys from its latest packet. */
     private final Map<Address, Integer> peerKeys;
@@ -71,6 +81,11 @@ public final class PacketCipher {
     private final Cipher decryption = cipher();
 
     private volatile KeyRing keys;
+
+    /**
+     * The latest key of another node's session, and the numbers of the packets that have arrived.
+     */
+    private record Session(SessionKey key, ReplayWindow arrived) {}
 
     /**
      * Creates a cipher for one node.
@@ -149,7 +164,10 @@ public final class PacketCipher {
                 .put(nonces.next(transport));
         packet.get(packet.position() + PacketPrefix.BYTES, encrypted, HEADER_BYTES, length);
         try {
-            init(encryption, Cipher.ENCRYPT_MODE, key, transport, encrypted);
+            SessionKey sessionKey =
+                    sessionKeys.get(key, sessionOf(encrypted), ownSessions.get(transport));
+            ownSessions.put(transport, sessionKey);
+            init(encryption, Cipher.ENCRYPT_MODE, sessionKey, transport, encrypted);
             encryption.doFinal(encrypted, HEADER_BYTES, length, encrypted, HEADER_BYTES);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("Cannot encrypt a packet", e);
@@ -174,17 +192,20 @@ public final class PacketCipher {
         }
         byte[] encrypted = new byte[packet.remaining()];
         packet.get(packet.position(), encrypted);
-        ByteBuffer nonce = ByteBuffer.wrap(encrypted, NONCE_AT, NONCE_BYTES);
-        long session = nonce.getLong();
-        long number = Integer.toUnsignedLong(nonce.getInt());
-        ReplayWindow arrived = sessions.get(session);
-        if (arrived != null && arrived.contains(number)) {
+        long number =
+                Integer.toUnsignedLong(
+                        ByteBuffer.wrap(encrypted).getInt(SESSION_AT + Nonces.SESSION_BYTES));
+        Session known = sessions.get(sessionOf(encrypted));
+        if (known != null && known.arrived.contains(number)) {
             throw new InvalidPacketException(Rejection.REPEATED);
         }
-        ByteBuffer decrypted = prefix.restore(decrypt(transport, encrypted));
-        if (arrived == null) {
-            arrived = new ReplayWindow(PacketPrefix.sender(decrypted));
-            sessions.put(session, arrived);
+        byte[] plain = new byte[encrypted.length - ADDED_BYTES];
+        SessionKey key = decrypt(transport, encrypted, plain, known == null ? null : known.key);
+        ByteBuffer decrypted = prefix.restore(plain);
+        ReplayWindow arrived =
+                known == null ? new ReplayWindow(PacketPrefix.sender(decrypted)) : known.arrived;
+        if (known == null || known.key != key) {
+            sessions.put(key.session(), new Session(key, arrived));
         }
         arrived.add(number);
         peerKeys.put(arrived.sender, ByteBuffer.wrap(encrypted).getShort(KEY_AT) & 0xffff);
@@ -196,7 +217,7 @@ public final class PacketCipher {
      * this node's key, so that the sender can log the key mismatch.
      */
     public ByteBuffer refusal() {
-        return ByteBuffer.allocate(NONCE_AT)
+        return ByteBuffer.allocate(SESSION_AT)
                 .putShort(MAGIC)
                 .put((byte) keys.first().mark())
                 .put((byte) 0)
@@ -205,26 +226,36 @@ public final class PacketCipher {
 
     /** Returns whether the packet is a peer's notice that it cannot decrypt this node's packets. */
     public static boolean isRefusal(ByteBuffer packet) {
-        return packet.remaining() == NONCE_AT && startsWith(packet, MAGIC);
+        return packet.remaining() == SESSION_AT && startsWith(packet, MAGIC);
     }
 
     /** Returns the id of the key that encrypted the packet, or 0 for an unencrypted packet. */
     public static int keyMark(ByteBuffer packet) {
-        return packet.remaining() >= NONCE_AT && startsWith(packet, MAGIC)
+        return packet.remaining() >= SESSION_AT && startsWith(packet, MAGIC)
                 ? packet.get(packet.position() + KEY_AT) & 0xff
                 : 0;
     }
 
-    private byte[] decrypt(TransportKind transport, byte[] encrypted) {
+    private static UUID sessionOf(byte[] encrypted) {
+        ByteBuffer id = ByteBuffer.wrap(encrypted, SESSION_AT, Nonces.SESSION_BYTES);
+        return new UUID(id.getLong(), id.getLong());
+    }
+
+    /**
+     * Decrypts a packet into {@code plain}, after the room for its prefix. Returns the key that has
+     * worked.
+     */
+    private SessionKey decrypt(
+            TransportKind transport, byte[] encrypted, byte[] plain, @Nullable SessionKey cached) {
         Rejection reason = Rejection.UNKNOWN_KEY;
         for (EncryptionKey key : keys.keys()) {
             if (key.mark() == (encrypted[KEY_AT] & 0xff)) {
                 try {
-                    init(decryption, Cipher.DECRYPT_MODE, key, transport, encrypted);
+                    SessionKey sessionKey = sessionKeys.get(key, sessionOf(encrypted), cached);
+                    init(decryption, Cipher.DECRYPT_MODE, sessionKey, transport, encrypted);
                     int length = encrypted.length - HEADER_BYTES;
-                    byte[] packet = new byte[PacketPrefix.BYTES + length - TAG_BYTES];
-                    decryption.doFinal(encrypted, HEADER_BYTES, length, packet, PacketPrefix.BYTES);
-                    return packet;
+                    decryption.doFinal(encrypted, HEADER_BYTES, length, plain, PacketPrefix.BYTES);
+                    return sessionKey;
                 } catch (GeneralSecurityException e) {
                     reason = Rejection.CORRUPT; // another key with this mark may still work
                 }
@@ -235,12 +266,13 @@ public final class PacketCipher {
 
     /** Initializes AES-GCM, with the header's key ids and the transport kind as associated data. */
     private static void init(
-            Cipher cipher, int mode, EncryptionKey key, TransportKind transport, byte[] packet)
+            Cipher cipher, int mode, SessionKey key, TransportKind transport, byte[] packet)
             throws GeneralSecurityException {
         cipher.init(
                 mode,
                 key.aes(),
-                new GCMParameterSpec(TAG_BYTES * Byte.SIZE, packet, NONCE_AT, NONCE_BYTES));
+                new GCMParameterSpec(
+                        TAG_BYTES * Byte.SIZE, packet, HEADER_BYTES - NONCE_BYTES, NONCE_BYTES));
         cipher.updateAAD(
                 new byte[] {packet[KEY_AT], packet[OTHER_KEYS_AT], (byte) transport.ordinal()});
     }

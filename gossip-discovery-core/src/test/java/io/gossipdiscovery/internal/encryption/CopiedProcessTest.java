@@ -48,7 +48,7 @@ class CopiedProcessTest {
             for (TransportKind transport : List.of(TCP, UDP)) {
                 for (Sender sender : List.of(original, copy)) {
                     ByteBuffer packet = sender.send(transport);
-                    assertThat(nonces.add(packet.slice(4, 12))).as("the nonce is new").isTrue();
+                    assertThat(nonces.add(packet.slice(12, 12))).as("the nonce is new").isTrue();
                     assertThat(receiver.decrypt(transport, packet)).isEqualTo(sender.packet);
                 }
             }
@@ -82,7 +82,7 @@ class CopiedProcessTest {
     }
 
     private static long session(ByteBuffer packet) {
-        return packet.getLong(4);
+        return packet.getLong(12);
     }
 
     private static final class Sender {

@@ -16,11 +16,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 class PacketCipherTest {
@@ -209,5 +212,36 @@ class PacketCipherTest {
         PacketWriter writer = new PacketWriter("shop", 1400);
         writer.begin(SENDER, 7, new Message.Ping(1, 2, 0));
         return writer.finish();
+    }
+
+    /** The expected key comes from another implementation of RFC 5869. */
+    @Test
+    void theKeyOfASessionIsDerivedWithHkdf() throws GeneralSecurityException {
+        byte[] key =
+                new SessionKeys()
+                        .get(EncryptionKey.parse(OLD, "shop"), new UUID(1, 2), null)
+                        .aes()
+                        .getEncoded();
+
+        assertThat(HexFormat.of().formatHex(key))
+                .isEqualTo("ae4d8ae56f8d27d3fca1e9e82eb94a7c7b7cc427fb164a93d79a3abab693f69c");
+    }
+
+    @Test
+    void forgedSessionsDoNotDisplaceARealOne() {
+        PacketCipher small = receiver.separate(receiver.keys(), 2);
+        ByteBuffer real = sender.encrypt(TransportKind.UDP, packet);
+        small.decrypt(TransportKind.UDP, real);
+
+        for (int i = 0; i < 100; i++) {
+            ByteBuffer forged = ByteBuffer.wrap(real.array().clone()).putLong(4, i);
+            assertThatThrownBy(() -> small.decrypt(TransportKind.UDP, forged))
+                    .isInstanceOf(InvalidPacketException.class);
+        }
+
+        assertThatThrownBy(() -> small.decrypt(TransportKind.UDP, real))
+                .isInstanceOfSatisfying(
+                        InvalidPacketException.class,
+                        it -> assertThat(it.reason()).isEqualTo(Rejection.REPEATED));
     }
 }

@@ -1,0 +1,55 @@
+package io.gossipdiscovery.internal.encryption;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.util.UUID;
+
+import javax.crypto.Mac;
+import javax.crypto.SecretKey;
+import javax.crypto.spec.SecretKeySpec;
+
+/**
+ * Derives the AES key of a session from its id with HKDF-Expand (RFC 5869 §2.3, with SHA-256). Each
+ * session has a key of its own, so the limits of AES-GCM (NIST SP 800-38D §8) apply to one session,
+ * and not to all processes that ever use the cluster's key. Not thread-safe.
+ */
+final class SessionKeys {
+
+    private static final byte[] LABEL = "gossip-discovery session".getBytes(StandardCharsets.UTF_8);
+
+    /** The key of one session, together with the values from which it was derived. */
+    record SessionKey(EncryptionKey parent, UUID session, SecretKey aes) {}
+
+    private final Mac hmac;
+
+    SessionKeys() {
+        try {
+            hmac = Mac.getInstance("HmacSHA256");
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("Every JDK has HmacSHA256", e);
+        }
+    }
+
+    /**
+     * Returns the cached key if it still applies, and otherwise derives one at the cost of one
+     * HMAC.
+     */
+    SessionKey get(EncryptionKey parent, UUID session, @Nullable SessionKey cached)
+            throws GeneralSecurityException {
+        if (cached != null && cached.parent == parent && cached.session.equals(session)) {
+            return cached;
+        }
+        hmac.init(parent.clusterKey());
+        hmac.update(LABEL);
+        hmac.update(
+                ByteBuffer.allocate(Nonces.SESSION_BYTES)
+                        .putLong(session.getMostSignificantBits())
+                        .putLong(session.getLeastSignificantBits())
+                        .array());
+        hmac.update((byte) 1); // the number of the only block of output
+        return new SessionKey(parent, session, new SecretKeySpec(hmac.doFinal(), "AES"));
+    }
+}
