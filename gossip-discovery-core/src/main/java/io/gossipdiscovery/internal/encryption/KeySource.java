@@ -4,14 +4,10 @@ import io.gossipdiscovery.config.BindConfig;
 import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.config.SecurityConfig;
 import io.gossipdiscovery.spi.BackgroundLog;
+import io.gossipdiscovery.spi.SecretFile;
 
 import org.slf4j.Logger;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
-import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermission;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -26,6 +22,7 @@ public final class KeySource {
     private final SecurityConfig config;
     private final String cluster;
     private final BindConfig bind;
+    private final SecretFile file;
     private List<String> latest = List.of();
     private String problem = "";
 
@@ -33,6 +30,7 @@ public final class KeySource {
         this.config = config.security();
         this.cluster = config.cluster();
         this.bind = config.bind();
+        file = new SecretFile(this.config.keyFile(), place(), IllegalArgumentException::new);
     }
 
     /**
@@ -110,7 +108,6 @@ public final class KeySource {
             warnAboutPlain();
         }
         if (!config.keyFile().isBlank()) {
-            warnIfAllCanRead();
             executor.scheduleWithFixedDelay(
                     () -> update(cipher), INTERVAL_SECONDS, INTERVAL_SECONDS, TimeUnit.SECONDS);
         }
@@ -153,36 +150,8 @@ public final class KeySource {
                         : "Set security.key on all nodes");
     }
 
-    private void warnIfAllCanRead() {
-        try {
-            if (Files.getPosixFilePermissions(Path.of(config.keyFile()))
-                    .contains(PosixFilePermission.OTHERS_READ)) {
-                log.warn(
-                        "All users of this machine may read the file in security.key-file. Use chmod o-r, or defaultMode on Kubernetes");
-            }
-        } catch (IOException | UnsupportedOperationException e) {
-            log.debug(
-                    "Cannot read the permissions of the key file: {}",
-                    e.getClass().getSimpleName());
-        }
-    }
-
     private List<String> texts() {
-        if (config.keyFile().isBlank()) {
-            return config.keys();
-        }
-        try {
-            return Files.readAllLines(Path.of(config.keyFile()));
-        } catch (IOException | InvalidPathException e) {
-            // Leaves out the exception, which contains the name of the file. That may be a key by
-            // mistake.
-            throw new IllegalArgumentException(
-                    "Cannot read "
-                            + place()
-                            + " ("
-                            + e.getClass().getSimpleName()
-                            + "). Create it, or correct its name");
-        }
+        return config.keyFile().isBlank() ? config.keys() : file.readPrivate().lines().toList();
     }
 
     private String place() {
