@@ -34,7 +34,7 @@ public interface HeldInstances {
      * Announces an instance, in place of any copy with the same key on any node. If the copy of
      * another node is equal, both nodes hold it.
      *
-     * @throws IllegalArgumentException if this node would hold more than 2,048 instances or 440 KB,
+     * @throws IllegalArgumentException if this node would hold more than 2,560 instances or 2 MB,
      *     or if other nodes would drop the instance because it has a loopback, link-local or
      *     multicast address
      * @throws IllegalStateException if this node has left or is closed

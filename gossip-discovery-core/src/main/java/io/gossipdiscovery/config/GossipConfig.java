@@ -147,7 +147,7 @@ public final class GossipConfig {
     }
 
     /**
-     * Sets facts about the node, such as {@link NodeMetadata#ZONE}. At most 64 entries and 4 KB.
+     * Sets facts about the node, such as {@link NodeMetadata#ZONE}. At most 256 entries and 16 KiB.
      * Default none.
      */
     public GossipConfig labels(Map<String, String> labels) {

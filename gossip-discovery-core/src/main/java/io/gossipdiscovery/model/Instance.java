@@ -23,8 +23,9 @@ import java.util.function.Predicate;
  *
  * <ul>
  *   <li>Service name, id, host, version and each name in the metadata have at most 128 bytes.
- *   <li>The metadata has at most 64 entries and 4 KB, and each value at most 1 KB.
- *   <li>Service name, host and the metadata {@code scheme}, {@code management.scheme}, {@code
+ *   <li>The metadata has at most 256 entries and 16 KiB.
+ *   <li>The service name consists of letters, digits, hyphens, underscores and dots.
+ *   <li>The host and the metadata {@code scheme}, {@code management.scheme}, {@code
  *       management.address} and {@code management.port} must be valid in a URL.
  * </ul>
  */
@@ -77,7 +78,7 @@ public final class Instance {
 
     private static String checkService(String service) {
         Limits.checkName("the service name", service);
-        checkUrlPart("the service name", service, UrlParts::isServiceName);
+        checkUrlPart("the service name", service, UrlParts::isWord);
         return service;
     }
 
@@ -119,7 +120,8 @@ public final class Instance {
     /**
      * Creates an instance that is {@code UP}, without TLS, version or metadata.
      *
-     * @param service the name that callers use: letters, digits, hyphens and dots
+     * @param service the name that callers use: letters, digits, hyphens, underscores and dots.
+     *     Most HTTP clients can call only a name that is a valid host name
      * @param id unique among the instances of the service
      * @param host the IP address or host name that callers use. The node does not look it up
      * @param port 0 to 65535; 0 if the instance has no port

@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
  * cannot change the other parts. Does no look-ups. Thread-safe.
  */
 public final class UrlParts {
+    private static final Pattern WORD = Pattern.compile("\\w[\\w.-]*");
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9.-]+");
     private static final Pattern IPV6 = Pattern.compile("[0-9A-Fa-f.]*:[0-9A-Fa-f:.]*");
     private static final Pattern IPV4 =
@@ -27,6 +28,14 @@ public final class UrlParts {
     private static final Set<String> LOCAL_SCHEMES = Set.of("file", "forward", "jar", "lb");
 
     private UrlParts() {}
+
+    /**
+     * Returns whether a text needs no escaping in any part of a URL, and begins with neither a dot
+     * nor a hyphen.
+     */
+    public static boolean isWord(String text) {
+        return WORD.matcher(text).matches();
+    }
 
     /** Returns whether callers can use the name as the host in {@code http://name/}. */
     public static boolean isServiceName(String name) {

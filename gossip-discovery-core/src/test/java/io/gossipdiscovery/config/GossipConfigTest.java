@@ -34,7 +34,7 @@ class GossipConfigTest {
     @Test
     void labelsAreCheckedAtOnce() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> GossipConfig.lan().labels(Map.of("zone", "z".repeat(2000))))
+                .isThrownBy(() -> GossipConfig.lan().labels(Map.of("zone", "z".repeat(20_000))))
                 .withMessageContaining("zone");
     }
 

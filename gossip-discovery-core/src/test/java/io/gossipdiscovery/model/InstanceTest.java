@@ -41,7 +41,7 @@ class InstanceTest {
                 .isThrownBy(() -> Instance.of("s", "i", "h", 70_000))
                 .withMessageContaining("port");
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> instance.withMetadata(Map.of("k", "v".repeat(1025))))
+                .isThrownBy(() -> instance.withMetadata(Map.of("k", "v".repeat(16_385))))
                 .withMessageContaining("'k'");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> instance.withMetadata(Map.of("k", "line\nbreak")))
@@ -52,11 +52,11 @@ class InstanceTest {
     void metadataHasALimitAsAWhole() {
         Map<String, String> large = new HashMap<>();
         for (int i = 0; i < 5; i++) {
-            large.put("k" + i, "v".repeat(1000));
+            large.put("k" + i, "v".repeat(4000));
         }
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> instance.withMetadata(large))
-                .withMessageContaining("4096");
+                .withMessageContaining("16384");
     }
 
     @Test

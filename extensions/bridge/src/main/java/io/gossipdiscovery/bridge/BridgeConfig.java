@@ -95,7 +95,8 @@ public final class BridgeConfig {
     }
 
     /**
-     * Serves HTTPS in place of HTTP on all ports. The bridge reads the files once.
+     * Serves HTTPS in place of HTTP on all ports. The bridge reads the files again when they
+     * change.
      *
      * @param certificate a PEM file with the chain of certificates
      * @param privateKey a PEM file with the key in PKCS #8, without a password

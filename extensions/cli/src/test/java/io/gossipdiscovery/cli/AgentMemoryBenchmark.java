@@ -39,7 +39,7 @@ class AgentMemoryBenchmark {
     private static final long TURN_NANOS = TimeUnit.SECONDS.toNanos(30) / CLIENTS;
 
     /** The options that the guide recommends. */
-    private static final String SMALL = "-Xmx96m -Xms16m -XX:+UseSerialGC -XX:TieredStopAtLevel=1";
+    private static final String SMALL = "-Xmx192m -Xms16m -XX:+UseSerialGC -XX:TieredStopAtLevel=1";
 
     @ParameterizedTest
     @ValueSource(strings = {"", SMALL})

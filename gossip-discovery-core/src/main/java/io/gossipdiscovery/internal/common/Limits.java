@@ -18,14 +18,14 @@ public final class Limits {
      */
     public static final int NAME_BYTES = 128;
 
-    /** Maximum length of the value of a label or metadata entry, in UTF-8 bytes. */
+    /** Maximum length of other texts, such as the description of a problem, in UTF-8 bytes. */
     public static final int VALUE_BYTES = 1024;
 
     /** Maximum number of metadata entries of an instance, and of labels of a node. */
-    public static final int ENTRIES = 64;
+    public static final int ENTRIES = 256;
 
     /** Maximum size of the metadata of an instance, and of the labels of a node, in UTF-8 bytes. */
-    public static final int METADATA_BYTES = 4096;
+    public static final int METADATA_BYTES = 16 * 1024;
 
     /** Maximum number of service instances that one node can register. */
     public static final int INSTANCES = 256;
@@ -34,13 +34,13 @@ public final class Limits {
     public static final int OWN_BYTES = 64 * 1024;
 
     /** Maximum number of instances that one node can hold for others, and of its withdrawals. */
-    public static final int HELD_INSTANCES = 2048;
+    public static final int HELD_INSTANCES = 2560;
 
     /** Maximum number of other sites to which one node has links. */
     public static final int LINKS = 64;
 
     /** Size of a node's held instances at which it takes no further one, in bytes. */
-    public static final int FULL_HELD_BYTES = 440 * 1024;
+    public static final int FULL_HELD_BYTES = HELD_INSTANCES * 790;
 
     /**
      * Maximum size of a node's held instances and withdrawals together, in bytes. A full node has
@@ -125,7 +125,7 @@ public final class Limits {
             if (value == null) {
                 throw new IllegalArgumentException(what + " '" + name + "' has no value");
             }
-            copy.put(name, checkText(what + " '" + name + "'", value, VALUE_BYTES));
+            copy.put(name, checkText(what + " '" + name + "'", value, METADATA_BYTES));
             bytes += utf8Length(name) + utf8Length(value);
         }
         check(what, bytes, "bytes", METADATA_BYTES);

@@ -1,13 +1,18 @@
 package io.gossipdiscovery.internal.transport;
 
+import io.gossipdiscovery.model.Address;
+
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
- * Limits a group of inbound connections, and the heap that they hold together. At a limit, the
- * oldest connection is closed. So a stranger gains nothing if he holds connections or sends slowly:
- * only newer connections can displace that of a member. Used on the event loop.
+ * Limits a group of inbound connections, and the heap that they hold together. At a limit, the host
+ * with the most connections loses its oldest one. So a stranger gains nothing by holding
+ * connections, by sending slowly or by opening many. Used on the event loop.
  */
 final class ConnectionLimit {
     private final int maxConnections;
@@ -27,7 +32,7 @@ final class ConnectionLimit {
 
     void add(InboundConnection connection) {
         List<InboundConnection> fromHost =
-                held.keySet().stream().filter(connection::isFromSameHost).toList();
+                held.keySet().stream().filter(it -> it.host().equals(connection.host())).toList();
         if (fromHost.size() >= maxPerHost) {
             fromHost.get(0).displace();
         } else if (held.size() >= maxConnections) {
@@ -55,7 +60,15 @@ final class ConnectionLimit {
     }
 
     private void displaceOldest() {
-        InboundConnection oldest = held.keySet().iterator().next();
+        Map<Address, Long> perHost =
+                held.keySet().stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        InboundConnection::host, Collectors.counting()));
+        InboundConnection oldest =
+                Collections.max(
+                        held.keySet(),
+                        Comparator.comparing(it -> perHost.getOrDefault(it.host(), 0L)));
         remove(oldest);
         oldest.displace();
     }

@@ -129,8 +129,9 @@ final class InboundConnection extends SimpleChannelInboundHandler<ByteBuf> {
         reject(isPortCheck ? Rejection.EMPTY : Rejection.TRUNCATED);
     }
 
-    boolean isFromSameHost(InboundConnection other) {
-        return from.withPort(1).equals(other.from.withPort(1));
+    /** Returns a value that is equal for all connections from one IP address. */
+    Address host() {
+        return from.withPort(1);
     }
 
     /** Closes the connection to make room for a newer one. */

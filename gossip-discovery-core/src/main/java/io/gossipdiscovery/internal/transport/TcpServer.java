@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.transport;
 
+import io.gossipdiscovery.internal.swim.message.WireFormat;
 import io.gossipdiscovery.model.Address;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -16,7 +17,7 @@ final class TcpServer extends ChannelInboundHandlerAdapter {
      * Maximum heap for all packets that have not arrived completely, and so are not authenticated.
      * Beyond it, the oldest connections are closed.
      */
-    private static final int MAX_UNAUTHENTICATED_BYTES = 4 << 20;
+    private static final int MAX_UNAUTHENTICATED_BYTES = 3 * WireFormat.MAX_TCP_BYTES;
 
     /**
      * Maximum heap for all answers to queries that their clients have not read. Beyond it, the

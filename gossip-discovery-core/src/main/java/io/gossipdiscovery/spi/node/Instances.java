@@ -26,6 +26,9 @@ public final class Instances {
      */
     public static final int MAX_HELD_BYTES = Limits.FULL_HELD_BYTES;
 
+    /** The metadata entry in which a bridge keeps what else it knows about a Eureka client. */
+    public static final String EUREKA_METADATA = "_eureka";
+
     private Instances() {}
 
     /** Returns the bytes of an instance in the wire format, starting with their length. */

@@ -48,9 +48,11 @@ public final class PrometheusTargets {
                     it.hasActuator() || it.isCheckable() && !withActuator.contains(it.node());
             String address = address(it.instance());
             boolean isSwitchedOff = "-1".equals(it.instance().metadata().get(PORT));
+            // A bridge's client must not hide the target of another service by naming its address.
+            String owner = it.isHeld() ? it.instance().service() : "";
             if (hasMetrics
                     && !isSwitchedOff
-                    && urls.add(address + " " + it.instance().metadata().get(PATH))) {
+                    && urls.add(owner + " " + address + " " + it.instance().metadata().get(PATH))) {
                 groups.add(Map.of("targets", List.of(address), "labels", labels(it)));
             }
         }
@@ -69,7 +71,9 @@ public final class PrometheusTargets {
         Map<String, String> metadata = instance.metadata();
         Map<String, String> labels = new TreeMap<>();
         String scheme = metadata.getOrDefault(SCHEME, instance.secure() ? "https" : "http");
-        labels.put("__scheme__", scheme.equalsIgnoreCase("https") ? "https" : "http");
+        if (scheme.equalsIgnoreCase("https")) { // an instance must not take TLS away from the job
+            labels.put("__scheme__", "https");
+        }
         String path = metadata.get(PATH);
         if (path != null) {
             labels.put("__metrics_path__", ("/" + path + "/prometheus").replaceAll("/+", "/"));
@@ -81,12 +85,15 @@ public final class PrometheusTargets {
         labels.put(META + "zone", metadata.getOrDefault("zone", ""));
         labels.put(META + "status", it.status());
         metadata.forEach(
-                (name, value) ->
+                (name, value) -> {
+                    if (!name.equals(Instances.EUREKA_METADATA)) {
                         labels.put(
                                 META
                                         + "metadata_"
                                         + NOT_IN_LABEL_NAME.matcher(name).replaceAll("_"),
-                                value));
+                                value);
+                    }
+                });
         return labels;
     }
 }

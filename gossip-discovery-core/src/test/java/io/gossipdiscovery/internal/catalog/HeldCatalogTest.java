@@ -290,7 +290,7 @@ class HeldCatalogTest {
             claims.hold(DB.withId("db-" + i), ELSEWHERE, catalog, A);
         }
         assertThatThrownBy(() -> claims.hold(DB.withId("more"), ELSEWHERE, catalog, A))
-                .hasMessageContaining("limit of 2048");
+                .hasMessageContaining("limit of 2560");
 
         assertThat(claims.hold(DOWN, ELSEWHERE, catalog, A)).isTrue();
         assertThat(claims.withdraw(DB.key(), catalog, A, 0)).isTrue();

@@ -56,7 +56,7 @@ class AnnouncedInstancesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"a b", "a(", "a/b", "**", "a_b", "[::1]", "-a", "a\u001bc", " "})
+    @ValueSource(strings = {"a b", "a(", "a/b", "**", "a@b", "..", "[::1]", "-a", "a\u001bc", " "})
     void aServiceNameMustFitIntoAUrl(String service) {
         assertDropped(instance(service, "1", HOST));
     }

@@ -6,13 +6,14 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.BridgeConfig;
-import io.gossipdiscovery.bridge.internal.access.ServicePatterns;
+import io.gossipdiscovery.bridge.internal.access.Party;
 import io.gossipdiscovery.bridge.internal.eureka.Documents;
 import io.gossipdiscovery.bridge.internal.eureka.EurekaApi;
 import io.gossipdiscovery.bridge.internal.eureka.RegistrationReader;
 import io.gossipdiscovery.bridge.internal.http.Refusal;
 import io.gossipdiscovery.bridge.internal.http.Request;
 import io.gossipdiscovery.bridge.internal.readiness.ReadinessTracker;
+import io.gossipdiscovery.bridge.internal.registry.EurekaField;
 import io.gossipdiscovery.bridge.internal.registry.EurekaRegistration;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
@@ -103,7 +104,11 @@ class EurekaFuzzTest {
             byte[] json = new Documents(true, false).instance(registration).body();
             Map<String, String> shown = new HashMap<>(held.metadata());
             shown.remove(Instance.PROBE); // the bridge adds this for the other nodes only
-            assertThat(RegistrationReader.read(json).pack()).isEqualTo(held.withMetadata(shown));
+            assertThat(
+                            RegistrationReader.read(json)
+                                    .with(EurekaField.OWNER, registration.get(EurekaField.OWNER))
+                                    .pack())
+                    .isEqualTo(held.withMetadata(shown));
             byte[] xml = new Documents(false, false).instance(registration).body();
             XMLStreamReader reader = XML.createXMLStreamReader(new ByteArrayInputStream(xml));
             while (reader.hasNext()) {
@@ -119,10 +124,15 @@ class EurekaFuzzTest {
         // A line of HTTP cannot have these characters.
         String uri = "/" + words[1].replaceAll("[\\x00-\\x20\\x7f]", "");
         var head = new DefaultHttpRequest(HttpVersion.HTTP_1_1, method, uri);
-        head.headers().set("Content-Type", "application/json");
+        head.headers()
+                .set(
+                        "Content-Type",
+                        lines[1].startsWith("<") ? "application/xml" : "application/json");
         try {
             byte[] body = lines[1].getBytes(StandardCharsets.UTF_8);
-            return api.handle(Request.of(head, CHANNEL).with(body, ServicePatterns.ALL))
+            return api.handle(
+                            Request.of(head, CHANNEL)
+                                    .with(body, Party.unrestricted("10.0.0.1"), Runnable::run))
                     .join()
                     .status();
         } catch (Refusal refusal) {

@@ -88,7 +88,7 @@ final class SimLinkNode implements LinkNetwork {
     }
 
     @Override
-    public Connection connection(LinkNetwork.Target target) {
+    public Connection connection(String linkedSite, LinkNetwork.Target target) {
         String host = target.address().getAddress().getHostAddress();
         SimLinkNode peer =
                 world.sites.values().stream()

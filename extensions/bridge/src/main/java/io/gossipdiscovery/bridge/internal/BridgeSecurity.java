@@ -3,42 +3,41 @@ package io.gossipdiscovery.bridge.internal;
 import io.gossipdiscovery.bridge.Api;
 import io.gossipdiscovery.bridge.BridgeConfig;
 import io.gossipdiscovery.bridge.BridgeSettingException;
+import io.gossipdiscovery.bridge.internal.access.TlsFiles;
 import io.gossipdiscovery.bridge.internal.access.Tokens;
 import io.gossipdiscovery.bridge.internal.http.AccessCheck;
+import io.gossipdiscovery.bridge.internal.runtime.Guarded;
 import io.gossipdiscovery.bridge.internal.runtime.ServerPorts;
 import io.gossipdiscovery.spi.BackgroundLog;
-import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.util.concurrent.DefaultThreadFactory;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 import java.net.InetSocketAddress;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-
-import javax.net.ssl.SSLException;
+import java.util.function.Consumer;
 
 /** Checks that the settings protect each port, and reads the tokens and the certificate. */
 final class BridgeSecurity {
     private static final Logger log = BackgroundLog.getLogger(RunningBridge.class);
 
-    /** Time between two looks at the token file. */
+    /** Time between two looks at the tokens and the certificate. */
     private static final long RELOAD_SECONDS = 2;
 
     private final BridgeConfig config;
     private final @Nullable Tokens tokens;
-    private final @Nullable SslContext tls;
+    private final @Nullable TlsFiles tls;
+    private final AccessCheck closedPorts;
 
     /** Reading a file may block, so the event loop does not do it. */
-    private final ScheduledExecutorService tokenReader =
+    private final ScheduledExecutorService fileReader =
             Executors.newSingleThreadScheduledExecutor(
                     new DefaultThreadFactory("gossip-bridge-tokens", true));
 
@@ -60,8 +59,14 @@ final class BridgeSecurity {
         tokens = config.tokenFile().map(Tokens::new).orElse(null);
         tls =
                 config.certificate()
-                        .map(it -> readTls(it, config.privateKey().orElseThrow()))
+                        .map(
+                                it ->
+                                        new TlsFiles(
+                                                it,
+                                                config.privateKey().orElseThrow(),
+                                                Optional.empty()))
                         .orElse(null);
+        closedPorts = tokens == null ? AccessCheck.THIS_MACHINE : AccessCheck.of(tokens);
     }
 
     private void check(Api api, InetSocketAddress address) {
@@ -85,18 +90,12 @@ final class BridgeSecurity {
         }
     }
 
-    private static SslContext readTls(Path certificate, Path key) {
-        try {
-            return SslContextBuilder.forServer(certificate.toFile(), key.toFile()).build();
-        } catch (SSLException | IllegalArgumentException e) {
-            throw new BridgeSettingException(
-                    "{tls-certificate} and {tls-key} must be PEM files, the key in PKCS #8 without a password. "
-                            + e.getMessage());
-        }
-    }
-
-    /** Warns of open ports, and begins to watch the token file. */
-    void start() {
+    /**
+     * Warns of open ports, and begins to watch the files.
+     *
+     * @param revoked gets the name of each party whose token is removed
+     */
+    void start(Consumer<String> revoked) {
         for (Api api : config.open()) {
             log.warn(
                     "The bridge's port for {} is open: everybody who reaches it can {} without a token. Protect it with a firewall.",
@@ -106,9 +105,16 @@ final class BridgeSecurity {
                             : "list your instances");
         }
         if (tokens != null) {
-            tokenReader.scheduleWithFixedDelay(
-                    tokens::reload, RELOAD_SECONDS, RELOAD_SECONDS, TimeUnit.SECONDS);
+            watch(() -> tokens.reload().forEach(revoked));
         }
+        if (tls != null) {
+            watch(tls::reload);
+        }
+    }
+
+    private void watch(Runnable reload) {
+        fileReader.scheduleWithFixedDelay(
+                Guarded.task(reload), RELOAD_SECONDS, RELOAD_SECONDS, TimeUnit.SECONDS);
     }
 
     /**
@@ -134,21 +140,16 @@ final class BridgeSecurity {
                                 + ". Give it a token file.");
     }
 
-    /** Stops watching the token file. */
+    /** Stops watching the files. */
     void close() {
-        tokenReader.shutdown();
+        fileReader.shutdown();
     }
 
     AccessCheck gate(Api api) {
-        if (config.open().contains(api)) {
-            return AccessCheck.OPEN;
-        }
-        return tokens == null ? AccessCheck.THIS_MACHINE : AccessCheck.of(tokens);
+        return config.open().contains(api) ? AccessCheck.OPEN : closedPorts;
     }
 
-    void addTls(Channel channel) {
-        if (tls != null) {
-            channel.pipeline().addLast(tls.newHandler(channel.alloc()));
-        }
+    Optional<SslContext> tls() {
+        return Optional.ofNullable(tls).map(TlsFiles::server);
     }
 }

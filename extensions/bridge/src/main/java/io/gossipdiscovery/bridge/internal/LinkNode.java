@@ -1,6 +1,7 @@
 package io.gossipdiscovery.bridge.internal;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.bridge.internal.access.TlsFiles;
 import io.gossipdiscovery.bridge.internal.exports.Exporter;
 import io.gossipdiscovery.bridge.internal.http.AccessCheck;
 import io.gossipdiscovery.bridge.internal.http.Connections;
@@ -14,13 +15,16 @@ import io.gossipdiscovery.bridge.internal.link.SiteSettings;
 import io.gossipdiscovery.bridge.internal.link.SiteWeight;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
+import io.gossipdiscovery.bridge.internal.runtime.Guarded;
 import io.gossipdiscovery.bridge.internal.runtime.Scheduler;
 import io.gossipdiscovery.bridge.internal.runtime.ServerPorts;
 import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.spi.BackgroundLog;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 
 import org.jspecify.annotations.Nullable;
@@ -56,8 +60,10 @@ public final class LinkNode implements AutoCloseable {
     /** Maximum time that {@link #close} waits for the event loop. */
     private static final long CLOSE_SECONDS = 5;
 
-    /** Maximum number of connections to the port. Those of strangers are closed first. */
-    private static final int MAX_CONNECTIONS = 1024;
+    /**
+     * Maximum number of connections to the port. At the limit, the party with the most loses one.
+     */
+    private static final int MAX_CONNECTIONS = 2048;
 
     private final EventLoopGroup thread = ServerPorts.newLoop("gossip-links");
     private final ScheduledExecutorService fileReader =
@@ -66,6 +72,7 @@ public final class LinkNode implements AutoCloseable {
     private final EventLoop loop = thread.next();
     private final GossipDiscovery node;
     private final SocketLinkNetwork network;
+    private final @Nullable TlsFiles tls;
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private final LinkContext context;
 
@@ -73,9 +80,11 @@ public final class LinkNode implements AutoCloseable {
     private volatile @Nullable InetSocketAddress address;
     private volatile @Nullable Subscription watch;
 
-    private LinkNode(GossipDiscovery node, SiteSettings config, SiteWeight weight) {
+    private LinkNode(
+            GossipDiscovery node, SiteSettings config, SiteWeight weight, @Nullable TlsFiles tls) {
+        this.tls = tls;
         this.node = node;
-        network = new SocketLinkNetwork(loop, config);
+        network = new SocketLinkNetwork(loop, config, tls);
         context =
                 new LinkContext(
                         ClusterNode.of(node),
@@ -96,7 +105,16 @@ public final class LinkNode implements AutoCloseable {
      */
     public static LinkNode start(GossipDiscovery node, SiteSettings config) {
         List<LinkKeys> keys = LinkKeys.readAll(config, node.config().security());
-        LinkNode links = new LinkNode(node, config, new SiteWeight(config.weightFile()));
+        TlsFiles tls =
+                config.tls()
+                        .map(
+                                it ->
+                                        new TlsFiles(
+                                                it.certificate(),
+                                                it.key(),
+                                                Optional.of(it.authorities())))
+                        .orElse(null);
+        LinkNode links = new LinkNode(node, config, new SiteWeight(config.weightFile()), tls);
         try {
             links.open(keys);
             return links;
@@ -112,13 +130,21 @@ public final class LinkNode implements AutoCloseable {
         links.forEach(Link::announce);
         eachTick(() -> links.forEach(link -> link.tick(System.nanoTime())));
         fileReader.scheduleWithFixedDelay(
-                () -> {
-                    keys.forEach(LinkKeys::reload);
-                    context.weight().reload();
-                },
-                RELOAD_SECONDS,
-                RELOAD_SECONDS,
-                TimeUnit.SECONDS);
+                Guarded.task(() -> reload(keys)), RELOAD_SECONDS, RELOAD_SECONDS, TimeUnit.SECONDS);
+    }
+
+    private void reload(List<LinkKeys> keys) {
+        keys.forEach(it -> it.reload(node.config().security(), keys));
+        context.weight().reload();
+        if (tls != null && tls.reload()) {
+            // A link keeps its connection, which would outlive the trust in the other site's
+            // certificate.
+            loop.execute(
+                    () ->
+                            ServerPorts.channelsOf(loop).stream()
+                                    .filter(it -> it.pipeline().get(SslHandler.class) != null)
+                                    .forEach(Channel::close));
+        }
     }
 
     private void listen(InetSocketAddress wanted, Exporter exporter) {
@@ -128,14 +154,20 @@ public final class LinkNode implements AutoCloseable {
                 ServerPorts.bind(
                         wanted,
                         loop,
-                        it ->
-                                new HttpConnection(
-                                                it,
-                                                exporter,
-                                                AccessCheck.KEY_IN_BODY,
-                                                connections,
-                                                counters)
-                                        .start());
+                        it -> {
+                            var connection =
+                                    new HttpConnection(
+                                            it,
+                                            exporter,
+                                            AccessCheck.KEY_IN_BODY,
+                                            connections,
+                                            counters);
+                            if (tls == null) {
+                                connection.start();
+                            } else {
+                                connection.start(tls.server());
+                            }
+                        });
         InetSocketAddress bound = ServerPorts.await("The link node", "listen", wanted, bind);
         address = bound;
         watch = node.watch(node::catalog, any -> exporter.catalogChanged(), loop);
@@ -150,7 +182,7 @@ public final class LinkNode implements AutoCloseable {
         Connections.Limits usual = Connections.Limits.standard();
         return new Connections.Limits(
                 Math.min(MAX_CONNECTIONS, usual.connections()),
-                usual.unfinished(),
+                usual.strangers(),
                 usual.unsentBytes(),
                 usual.requestTime(),
                 usual.answerTime(),
@@ -158,7 +190,7 @@ public final class LinkNode implements AutoCloseable {
     }
 
     private void eachTick(Runnable task) {
-        loop.scheduleWithFixedDelay(task, 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
+        loop.scheduleWithFixedDelay(Guarded.task(task), 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Returns the address that other sites poll, or empty if this node does not listen. */

@@ -14,6 +14,7 @@ import io.gossipdiscovery.bridge.internal.http.Handler;
 import io.gossipdiscovery.bridge.internal.http.HttpConnection;
 import io.gossipdiscovery.bridge.internal.http.Refusal;
 import io.gossipdiscovery.bridge.internal.prometheus.PrometheusApi;
+import io.gossipdiscovery.bridge.internal.prometheus.StatusApi;
 import io.gossipdiscovery.bridge.internal.readiness.ReadinessTracker;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
@@ -35,6 +36,8 @@ import java.util.SortedMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Wires the parts of a bridge together, and starts and stops them. */
 public final class RunningBridge implements Bridge {
@@ -58,7 +61,14 @@ public final class RunningBridge implements Bridge {
     /** The watchers that the parts have added to the node. */
     private final List<Subscription> subscriptions = new CopyOnWriteArrayList<>();
 
-    private RunningBridge(GossipDiscovery node, BridgeConfig config) {
+    private final Supplier<Map<String, Long>> linkCounters;
+
+    /** Ends the registrations of a party whose token has been removed. */
+    private Consumer<String> revoke = party -> {};
+
+    private RunningBridge(
+            GossipDiscovery node, BridgeConfig config, Supplier<Map<String, Long>> linkCounters) {
+        this.linkCounters = linkCounters;
         security = new BridgeSecurity(config);
         thread = ServerPorts.newLoop("gossip-bridge");
         context = new BridgeContext(node, config, thread.next(), new BridgeCounters());
@@ -66,7 +76,13 @@ public final class RunningBridge implements Bridge {
     }
 
     public static Bridge start(GossipDiscovery node, BridgeConfig config) {
-        RunningBridge bridge = new RunningBridge(node, config);
+        return start(node, config, Map::of);
+    }
+
+    /** Starts a bridge whose metrics include the counters of the links on the same node. */
+    public static Bridge start(
+            GossipDiscovery node, BridgeConfig config, Supplier<Map<String, Long>> linkCounters) {
+        RunningBridge bridge = new RunningBridge(node, config, linkCounters);
         try {
             bridge.open();
             return bridge;
@@ -83,7 +99,7 @@ public final class RunningBridge implements Bridge {
         addresses.forEach(
                 (api, address) ->
                         log.info("The bridge serves {} at {}", api, ServerPorts.text(address)));
-        security.start();
+        security.start(revoke);
         context.node().held().announce(ProblemKind.BRIDGE_OPEN, security.openProblem());
         BackgroundLog.flush();
     }
@@ -91,7 +107,8 @@ public final class RunningBridge implements Bridge {
     private InetSocketAddress serveEureka(InetSocketAddress address) {
         EurekaApi eureka = new EurekaApi(context, startup);
         InetSocketAddress bound = serveHttp(Api.EUREKA, address, eureka);
-        subscriptions.add(eureka.start());
+        subscriptions.add(eureka.start(security.gate(Api.EUREKA)));
+        revoke = party -> context.loop().execute(() -> eureka.revoke(party));
         return bound;
     }
 
@@ -116,20 +133,26 @@ public final class RunningBridge implements Bridge {
     }
 
     private static <T> T notFound(Object request) {
-        throw new Refusal(404, "This port serves only /prometheus.");
+        throw new Refusal(404, "This port serves only /prometheus, /metrics and /health.");
     }
 
     private InetSocketAddress serveHttp(Api api, InetSocketAddress address, Handler routes) {
-        Handler handler = new PrometheusApi(context.node(), this::isReady, routes);
+        Handler handler =
+                new StatusApi(
+                        context,
+                        this::isReady,
+                        linkCounters,
+                        new PrometheusApi(context.node(), this::isReady, routes));
         AccessCheck gate = security.gate(api);
         return ServerPorts.listen(
                 api,
                 address,
                 context.loop(),
                 channel -> {
-                    security.addTls(channel);
-                    new HttpConnection(channel, handler, gate, connections, context.counters())
-                            .start();
+                    var connection =
+                            new HttpConnection(
+                                    channel, handler, gate, connections, context.counters());
+                    security.tls().ifPresentOrElse(connection::start, connection::start);
                 });
     }
 

@@ -10,6 +10,7 @@ import io.gossipdiscovery.bridge.Bridge;
 import io.gossipdiscovery.bridge.BridgeConfig;
 import io.gossipdiscovery.bridge.BridgeSettingException;
 import io.gossipdiscovery.bridge.internal.access.Tokens;
+import io.gossipdiscovery.bridge.sites.Certificates;
 import io.gossipdiscovery.config.GossipConfig;
 
 import org.junit.jupiter.api.Test;
@@ -27,8 +28,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.KeyStore;
-import java.util.Base64;
 import java.util.List;
 
 import javax.net.ssl.SSLContext;
@@ -97,7 +96,7 @@ class BridgeSecurityTest {
     @ValueSource(
             strings = {
                 "# none",
-                "secret read",
+                "secret read tags",
                 TOKEN,
                 TOKEN + " write a",
                 TOKEN + " register",
@@ -139,18 +138,14 @@ class BridgeSecurityTest {
 
     @Test
     void withACertificateThePortsSpeakOnlyTls() throws Exception {
-        KeyStore store = makeCertificate();
+        Certificates.Identity own = Certificates.create(folder, "ip:127.0.0.1");
         BridgeConfig config =
                 BridgeConfig.create()
                         .withPort(Api.PROMETHEUS, "0")
                         .withTokenFile(tokens(TOKEN + " read"))
-                        .withTls(
-                                pem("CERTIFICATE", store.getCertificate("a").getEncoded()),
-                                pem(
-                                        "PRIVATE KEY",
-                                        store.getKey("a", TOKEN.toCharArray()).getEncoded()));
+                        .withTls(own.certificate(), own.key());
         TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-        trust.init(store);
+        trust.init(own.store());
         SSLContext tls = SSLContext.getInstance("TLS");
         tls.init(null, trust.getTrustManagers(), null);
         HttpClient client = HttpClient.newBuilder().sslContext(tls).build();
@@ -172,36 +167,6 @@ class BridgeSecurityTest {
                         HttpRequest.newBuilder(URI.create(url)).build(),
                         HttpResponse.BodyHandlers.discarding())
                 .statusCode();
-    }
-
-    private KeyStore makeCertificate() throws Exception {
-        Path file = folder.resolve("keys.p12");
-        String keytool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
-        new ProcessBuilder(
-                        keytool,
-                        "-genkeypair",
-                        "-alias",
-                        "a",
-                        "-keyalg",
-                        "EC",
-                        "-dname",
-                        "CN=bridge",
-                        "-ext",
-                        "san=ip:127.0.0.1",
-                        "-storepass",
-                        TOKEN,
-                        "-keystore",
-                        file.toString())
-                .start()
-                .waitFor();
-        return KeyStore.getInstance(file.toFile(), TOKEN.toCharArray());
-    }
-
-    private Path pem(String kind, byte[] bytes) throws IOException {
-        String text =
-                "-----BEGIN %s-----\n%s\n-----END %1$s-----\n"
-                        .formatted(kind, Base64.getMimeEncoder().encodeToString(bytes));
-        return Files.writeString(folder.resolve(kind), text);
     }
 
     private Path tokens(String text) throws IOException {

@@ -3,6 +3,7 @@ package io.gossipdiscovery.bridge.sites;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings;
 
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -23,6 +24,19 @@ record SiteText(Map<String, String> values, List<LinkText> links) {
 
     SiteText withWeightFile(Path file) {
         return new SiteText(LinkText.plus(values, "weight-file", file.toString()), links);
+    }
+
+    SiteText withTls(Certificates.Identity own, Path trusted) {
+        Map<String, String> all = new HashMap<>(values);
+        all.putAll(
+                Map.of(
+                        "tls-certificate",
+                        own.certificate().toString(),
+                        "tls-key",
+                        own.key().toString(),
+                        "tls-trust",
+                        trusted.toString()));
+        return new SiteText(all, links);
     }
 
     SiteText withLink(LinkText link) {

@@ -116,6 +116,9 @@ public final class Log implements SLF4JServiceProvider {
                 String pattern,
                 Object[] arguments,
                 @Nullable Throwable error) {
+            if (error != null) {
+                FatalErrors.check(error);
+            }
             String text = String.valueOf(MessageFormatter.basicArrayFormat(pattern, arguments));
             Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
             System.err.println(now + " " + level + " gossip: " + Printable.escape(text));

@@ -5,9 +5,11 @@ import io.gossipdiscovery.bridge.Bridge;
 import io.gossipdiscovery.bridge.BridgeConfig;
 import io.gossipdiscovery.bridge.BridgeSettingException;
 import io.gossipdiscovery.bridge.internal.LinkNode;
+import io.gossipdiscovery.bridge.internal.RunningBridge;
 import io.gossipdiscovery.bridge.internal.TextSettings;
 import io.gossipdiscovery.bridge.internal.access.ServicePatterns;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings;
+import io.gossipdiscovery.cli.internal.FatalErrors;
 import io.gossipdiscovery.cli.internal.Log;
 import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.spi.TcpProbe;
@@ -35,6 +37,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Runs a node, a bridge and links until a signal arrives. */
 @Command(
@@ -43,7 +47,11 @@ import java.util.concurrent.TimeUnit;
             "Runs a node that serves programs without the library, or links this site to others.",
             "A port without a host is for this machine only. Without any, the agent is a seed."
         },
-        exitCodeList = {"0:stopped by a signal", "2:wrong usage"})
+        exitCodeList = {
+            "0:stopped by a signal",
+            "2:wrong usage",
+            "3:a fatal error, such as a full heap"
+        })
 public final class AgentCommand implements Callable<Integer> {
     private static final String COPY_FROM_VARIABLE = "GOSSIP_DISCOVERY_BRIDGE_COPYFROM";
     private static final String PORT = "[HOST:]PORT";
@@ -88,7 +96,7 @@ public final class AgentCommand implements Callable<Integer> {
     @Option(
             names = "--prometheus",
             paramLabel = PORT,
-            description = "Serve only targets for Prometheus")
+            description = "Serve only targets for Prometheus, and the agent's metrics and health")
     private String prometheus = "";
 
     @Option(
@@ -154,18 +162,49 @@ public final class AgentCommand implements Callable<Integer> {
         Log.show(Level.INFO);
         try {
             BridgeConfig config = bridgeConfig();
-            Optional<SiteSettings> sites = siteOptions.config();
+            Optional<SiteSettings> sites = ofLinks(siteOptions::config);
             GossipDiscovery node = nodeOptions.start(shared);
             try {
+                warnIfOnlyGossipIsLocal(node, config, sites);
                 serve(node, config, sites);
             } finally {
                 NodeOptions.leave(node);
             }
             return 0;
         } catch (BridgeSettingException e) {
-            throw new ParameterException(spec.commandLine(), e.getMessage(SiteOptions::option));
+            throw new ParameterException(spec.commandLine(), e.getMessage(name -> "--" + name));
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static void warnIfOnlyGossipIsLocal(
+            GossipDiscovery node, BridgeConfig config, Optional<SiteSettings> sites) {
+        Stream.concat(
+                        config.ports().values().stream(),
+                        sites.flatMap(SiteSettings::listen).stream())
+                .filter(
+                        it ->
+                                node.self().address().isLoopback()
+                                        && !it.getAddress().isLoopbackAddress())
+                .findFirst()
+                .ifPresent(
+                        it ->
+                                LoggerFactory.getLogger(AgentCommand.class)
+                                        .warn(
+                                                "This agent serves other machines on port {}, but gossips only on loopback, so it finds no application or agent on another machine. Add --bind 0.0.0.0, --seed and --key-file.",
+                                                it.getPort()));
+    }
+
+    /**
+     * Runs a step whose errors name settings of the links, which have other options than those of
+     * the bridge.
+     */
+    private static <T> T ofLinks(Supplier<T> step) {
+        try {
+            return step.get();
+        } catch (BridgeSettingException e) {
+            throw new IllegalArgumentException(e.getMessage(SiteOptions::option), e);
         }
     }
 
@@ -203,8 +242,13 @@ public final class AgentCommand implements Callable<Integer> {
         LinkNode links = null;
         try {
             startProbes(node, fixed, new ServicePatterns(config.noProbe()), probes);
-            bridge = config.ports().isEmpty() ? null : Bridge.start(node, config);
-            links = sites.map(it -> LinkNode.start(node, it)).orElse(null);
+            links = sites.map(it -> ofLinks(() -> LinkNode.start(node, it))).orElse(null);
+            bridge =
+                    config.ports().isEmpty()
+                            ? null
+                            : RunningBridge.start(
+                                    node, config, links == null ? Map::of : links::counters);
+            FatalErrors.endProcess();
             SmallHeap.keep();
             stopped.await();
         } finally {

@@ -50,6 +50,30 @@ final class SiteOptions {
         site.put("weight-file", file);
     }
 
+    @Option(
+            names = "--site-tls-certificate",
+            paramLabel = "FILE",
+            description = "Use mutual TLS on all links, with this certificate (PEM). Reloaded")
+    void tlsCertificate(String file) {
+        site.put("tls-certificate", file);
+    }
+
+    @Option(
+            names = "--site-tls-key",
+            paramLabel = "FILE",
+            description = "Its private key (PEM, PKCS #8)")
+    void tlsKey(String file) {
+        site.put("tls-key", file);
+    }
+
+    @Option(
+            names = "--site-tls-trust",
+            paramLabel = "FILE",
+            description = "Authorities that certify the other sites (PEM)")
+    void tlsAuthorities(String file) {
+        site.put("tls-trust", file);
+    }
+
     // picocli calls the next methods for each use of the option, with all values so far.
 
     @Option(
@@ -127,11 +151,12 @@ final class SiteOptions {
         return number == null ? Map.of() : Map.of(Site.MIN_INSTANCES, number.toString());
     }
 
-    /** Returns the option for a setting of the links or of the bridge. */
+    /** Returns the option for a setting of the links. */
     static String option(String setting) {
         return switch (setting) {
             case "name" -> "--site";
-            case "listen", "address", "weight-file" -> "--site-" + setting;
+            case "listen", "address", "weight-file", "tls-certificate", "tls-key", "tls-trust" ->
+                    "--site-" + setting;
             case "site" -> "--link";
             case "key-file" -> "--link-key-file";
             default -> "--" + setting;

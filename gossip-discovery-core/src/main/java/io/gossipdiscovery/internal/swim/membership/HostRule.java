@@ -36,6 +36,9 @@ public record HostRule(Address owner, Address here) {
             Pattern.compile(
                     "(?i)https?://(?:[^/?#@\\\\]*@)?(?:\\[([^]]+)]|([^/?#@:\\\\]+))(?::\\d*)?(?:[/?#].*)?");
 
+    /** A container id that has only digits. It is too large to be read as an IPv4 address. */
+    private static final Pattern CONTAINER_ID = Pattern.compile("[1-9]\\d{11}");
+
     /** A path without a host. Two slashes would begin a host. */
     private static final Pattern PATH = Pattern.compile("/(?![/\\\\]).*");
 
@@ -74,14 +77,20 @@ public record HostRule(Address owner, Address here) {
             return PATH.matcher(url).matches();
         }
         try {
-            // Clients accept names with letters outside ASCII and with underscores, as in Compose.
-            return allows(
-                    parts.group(1) != null
-                            ? parts.group(1)
-                            : IDN.toASCII(parts.group(2)).replace('_', 'x'));
+            return parts.group(1) != null
+                    ? allows(parts.group(1))
+                    : allowsName(IDN.toASCII(parts.group(2)));
         } catch (IllegalArgumentException e) {
             return false;
         }
+    }
+
+    /**
+     * Some clients accept host names that {@link java.net.URI} does not, such as those of
+     * containers.
+     */
+    private boolean allowsName(String name) {
+        return CONTAINER_ID.matcher(name).matches() || allows(name.replace('_', 'x'));
     }
 
     /** Throws an {@link IllegalArgumentException} if the node must not use an instance. */

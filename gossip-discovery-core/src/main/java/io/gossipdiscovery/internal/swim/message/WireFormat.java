@@ -21,7 +21,7 @@ public final class WireFormat {
     public static final short MAGIC = 0x4744;
 
     /** Maximum size of a packet that travels by TCP. */
-    public static final int MAX_TCP_BYTES = 512 * 1024;
+    public static final int MAX_TCP_BYTES = 2 << 20;
 
     /**
      * A packet normally names its receiver's generation, a number that changes with each restart.

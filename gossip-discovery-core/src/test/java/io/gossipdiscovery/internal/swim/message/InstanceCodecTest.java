@@ -75,7 +75,7 @@ class InstanceCodecTest {
     void anInvalidInstanceDoesNotAffectItsNeighbours() {
         byte[] good = InstanceCodec.encode(BARE);
         byte[] bad = good.clone();
-        bad[2] = '_'; // the name of the service
+        bad[2] = '/'; // the name of the service
 
         assertThat(decode(good, bad, good)).containsExactly(BARE, BARE);
         assertThat(dropped).hasSize(1);

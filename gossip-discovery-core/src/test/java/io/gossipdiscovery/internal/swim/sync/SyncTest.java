@@ -227,7 +227,7 @@ class SyncTest {
                 IntStream.range(100, 100_000)
                         .mapToObj(i -> nodeId(i, 100))
                         .filter(id -> MemberState.hash(id.address()) >>> 64 - BITS == 7)
-                        .limit(5)
+                        .limit(17)
                         .toList();
         neighbours.forEach(owner -> node.receive(owner, largeMetadata(owner)));
         node.sent.clear();
@@ -236,14 +236,14 @@ class SyncTest {
         assertThat(node.sentRumors(Rumor.StatusRumor.class))
                 .extracting(Rumor::about)
                 .containsAll(neighbours);
-        // The metadata of a bucket may fill half a TCP packet. That is enough for four members.
+        // The metadata of a bucket may fill half a TCP packet. That is enough for 16 members.
         assertThat(node.sentRumors(Rumor.Metadata.class))
                 .extracting(Rumor::about)
                 .filteredOn(neighbours::contains)
-                .isEqualTo(neighbours.subList(0, 4));
+                .isEqualTo(neighbours.subList(0, 16));
         assertThat(node.sentRumors(Rumor.MetadataVersion.class))
                 .extracting(Rumor::about)
-                .isEqualTo(neighbours.subList(4, 5));
+                .isEqualTo(neighbours.subList(16, 17));
     }
 
     @Test

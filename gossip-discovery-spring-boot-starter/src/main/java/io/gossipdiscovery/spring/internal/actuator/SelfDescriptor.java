@@ -9,6 +9,7 @@ import io.gossipdiscovery.diagnostics.NodeActivity.RejectedSender;
 import io.gossipdiscovery.diagnostics.SeedLookup;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 
 import org.jspecify.annotations.Nullable;
@@ -52,10 +53,17 @@ public record SelfDescriptor(
         ON,
         /** Not encrypted, but only this machine can reach the node. */
         OFF,
-        /** Not encrypted, and other machines can reach the node and forge registrations. */
+        /** Other machines can use the node or its bridge without a key or a token. */
         UNPROTECTED;
 
         static Encryption of(GossipDiscovery running) {
+            // Whoever can register at an open bridge can receive calls without knowing the key.
+            if (running.members().stream()
+                    .limit(1)
+                    .flatMap(self -> self.problems().stream())
+                    .anyMatch(it -> it.kind() == ProblemKind.BRIDGE_OPEN)) {
+                return UNPROTECTED;
+            }
             EncryptionStatus status = running.diagnostics().encryption();
             if (!status.acceptsPlain()) {
                 return ON;

@@ -38,6 +38,7 @@ record KnownSetting(String path, Shape shape) {
             bridge.tls-certificate bridge.tls-key bridge.copy-from[] bridge.no-probe[]
             bridge.datacenter bridge.domain
             sites.enabled sites.name sites.listen sites.address sites.weight-file
+            sites.tls-certificate sites.tls-key sites.tls-trust
             sites.links[*].site sites.links[*].url[] sites.links[*].key-file
             sites.links[*].export[] sites.links[*].import[] sites.links[*].fail-over[]""";
 

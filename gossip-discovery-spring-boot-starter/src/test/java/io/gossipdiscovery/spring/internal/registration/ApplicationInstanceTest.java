@@ -130,9 +130,9 @@ class ApplicationInstanceTest {
     @Test
     void tooLongMetadataIsRefused() {
         assertThatExceptionOfType(InvalidGossipPropertyException.class)
-                .isThrownBy(() -> create("metadata.long=" + "x".repeat(2000)))
+                .isThrownBy(() -> create("metadata.long=" + "x".repeat(20_000)))
                 .withMessageStartingWith("gossip.discovery.metadata is invalid")
-                .withMessageContaining("2000");
+                .withMessageContaining("20000");
     }
 
     @Test

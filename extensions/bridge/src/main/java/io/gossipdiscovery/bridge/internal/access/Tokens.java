@@ -2,20 +2,25 @@ package io.gossipdiscovery.bridge.internal.access;
 
 import io.gossipdiscovery.bridge.BridgeSettingException;
 import io.gossipdiscovery.spi.BackgroundLog;
+import io.gossipdiscovery.spi.SecretFile;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -25,17 +30,21 @@ import java.util.regex.Pattern;
 public final class Tokens {
     private static final Logger log = BackgroundLog.getLogger(Tokens.class);
 
-    /** Long enough that it cannot be guessed, and valid as the password in a URL. */
-    private static final Pattern TOKEN = Pattern.compile("[A-Za-z0-9._~-]{16,256}");
+    /** A token with fewer characters is taken for a password that somebody could guess. */
+    private static final int STRONG_LENGTH = 16;
 
-    private static final Pattern SERVICES = Pattern.compile("[\\w.*-]+(\\s*,\\s*[\\w.*-]+)*");
+    /**
+     * What follows the token on its line. The groups are the services and the right to set tags.
+     */
+    private static final Pattern RIGHTS =
+            Pattern.compile("read|register\\s+([\\w.*-]+(?:\\s*,\\s*[\\w.*-]+)*+)(\\s+tags)?");
 
-    private final Path file;
+    private final SecretFile file;
 
     /** By the hash of the token, so that the time of a look-up tells nothing about a token. */
-    private volatile Map<ByteBuffer, ServicePatterns> byHash;
+    private volatile Map<String, Party> byHash;
 
-    private List<String> lines;
+    private String contents;
     private @Nullable String lastProblem;
 
     /**
@@ -44,24 +53,42 @@ public final class Tokens {
      * @throws BridgeSettingException if it cannot be read, is wrong or has no token
      */
     public Tokens(Path file) {
-        this.file = file;
-        lines = read(file);
-        byHash = parse(lines);
+        this.file =
+                new SecretFile(
+                        file.toString(), "the bridge's {token-file}", BridgeSettingException::new);
+        contents = this.file.readPrivate();
+        byHash = parse(contents.lines().toList());
     }
 
-    /** Returns what a token may register, or null if it is unknown. Each known token may read. */
-    public @Nullable ServicePatterns find(String token) {
+    /** Returns the party of a token, or null if the token is unknown. Each known token may read. */
+    public @Nullable Party find(String token) {
         return byHash.get(hash(token));
     }
 
-    /** Reads the file again. If it is wrong, logs that once and keeps the present tokens. */
-    public void reload() {
+    public Collection<Party> parties() {
+        return Collections.unmodifiableCollection(byHash.values());
+    }
+
+    /** Returns whether a token is so short that attempts to guess it must be limited. */
+    public static boolean isWeak(String token) {
+        return token.length() < STRONG_LENGTH;
+    }
+
+    /**
+     * Reads the file again. If it is wrong, logs that once and keeps the present tokens.
+     *
+     * @return the names of the parties whose tokens have been removed
+     */
+    public Set<String> reload() {
+        Map<String, Party> earlier = new HashMap<>(byHash);
         try {
-            List<String> latest = read(file);
-            if (!latest.equals(lines)) {
-                byHash = parse(latest);
-                lines = latest;
-                log.info("The bridge now uses the {} tokens of {}", byHash.size(), file);
+            String latest = file.readPrivate();
+            if (!latest.equals(contents)) {
+                byHash = parse(latest.lines().toList());
+                contents = latest;
+                log.info(
+                        "The bridge has read its token file again, and now accepts {} tokens",
+                        byHash.size());
             }
             lastProblem = null;
         } catch (BridgeSettingException e) {
@@ -71,32 +98,27 @@ public final class Tokens {
             }
             lastProblem = problem;
         }
+        earlier.keySet().removeAll(byHash.keySet());
+        Set<String> removed = new HashSet<>();
+        earlier.values().forEach(it -> removed.add(it.name()));
+        byHash.values().forEach(it -> removed.remove(it.name()));
+        return removed;
     }
 
-    private static List<String> read(Path file) {
-        try {
-            return Files.readAllLines(file);
-        } catch (IOException e) {
-            throw new BridgeSettingException(
-                    "Cannot read {token-file} %s: %s."
-                            .formatted(file, e.getClass().getSimpleName()));
-        }
-    }
-
-    private static Map<ByteBuffer, ServicePatterns> parse(List<String> lines) {
-        Map<ByteBuffer, ServicePatterns> tokens = new HashMap<>();
+    private static Map<String, Party> parse(List<String> lines) {
+        Map<String, Party> tokens = new HashMap<>();
+        List<Integer> weakLines = new ArrayList<>();
         for (int i = 0; i < lines.size(); i++) {
             String line = lines.get(i).strip();
             if (line.isEmpty() || line.startsWith("#")) {
                 continue;
             }
-            String[] words = line.split("\\s+", 3);
-            if (!TOKEN.matcher(words[0]).matches()) {
-                throw wrongLine(
-                        i,
-                        "must begin with a token of 16 to 256 letters, digits or . _ ~ -. Make one with: openssl rand -hex 16");
+            String[] words = line.split("\\s+", 2);
+            if (isWeak(words[0])) {
+                weakLines.add(i + 1);
             }
-            if (tokens.put(hash(words[0]), rights(i, words)) != null) {
+            if (tokens.put(hash(words[0]), party(i, words[0], words.length > 1 ? words[1] : ""))
+                    != null) {
                 throw wrongLine(i, "repeats a token. Write each token once.");
             }
         }
@@ -104,19 +126,27 @@ public final class Tokens {
             throw new BridgeSettingException(
                     "{token-file} has no token. Add a line 'TOKEN read' or 'TOKEN register orders,stock-*'.");
         }
+        if (!weakLines.isEmpty()) {
+            log.warn(
+                    "The tokens on the lines {} of the token file have fewer than {} characters, so they can be guessed. The bridge accepts them. Create better ones with: openssl rand -hex 16",
+                    weakLines,
+                    STRONG_LENGTH);
+        }
         return tokens;
     }
 
-    private static ServicePatterns rights(int line, String[] words) {
-        if (words.length == 2 && words[1].equals("read")) {
-            return ServicePatterns.NONE;
+    private static Party party(int line, String token, String rights) {
+        Matcher parts = RIGHTS.matcher(rights);
+        if (!parts.matches()) {
+            throw wrongLine(line, "must be 'TOKEN read' or 'TOKEN register orders,stock-*'.");
         }
-        if (words.length == 3
-                && words[1].equals("register")
-                && SERVICES.matcher(words[2]).matches()) {
-            return new ServicePatterns(List.of(words[2].split(",")));
-        }
-        throw wrongLine(line, "must be 'TOKEN read' or 'TOKEN register orders,stock-*'.");
+        // The name is public, so the hash of a weak token would let readers search for it offline.
+        String name = Party.TOKEN_PREFIX + hash(isWeak(token) ? rights : token).substring(0, 8);
+        ServicePatterns services =
+                parts.group(1) == null
+                        ? ServicePatterns.NONE
+                        : new ServicePatterns(List.of(parts.group(1).split(",")));
+        return new Party(name, services, parts.group(2) != null);
     }
 
     /** Does not quote the line, because it has a token. */
@@ -124,10 +154,10 @@ public final class Tokens {
         return new BridgeSettingException("Line " + (index + 1) + " of {token-file} " + problem);
     }
 
-    private static ByteBuffer hash(String token) {
+    private static String hash(String token) {
         try {
             MessageDigest sha = MessageDigest.getInstance("SHA-256");
-            return ByteBuffer.wrap(sha.digest(token.getBytes(StandardCharsets.UTF_8)));
+            return HexFormat.of().formatHex(sha.digest(token.getBytes(StandardCharsets.UTF_8)));
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("Every JDK has SHA-256", e);
         }

@@ -135,7 +135,8 @@ public final class ConsulApi implements Handler {
             return CompletableFuture.completedFuture(answer(path, read, query));
         }
         CompletableFuture<Boolean> change = change(snapshot, query);
-        CompletableFuture<Response> response = change.thenApply(any -> answer(path, read, query));
+        CompletableFuture<Response> response =
+                change.thenApplyAsync(any -> answer(path, read, query), request.executor());
         response.whenComplete((any, error) -> change.cancel(false));
         return response;
     }

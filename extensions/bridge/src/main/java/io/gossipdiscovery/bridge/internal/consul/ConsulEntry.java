@@ -9,10 +9,12 @@ import io.gossipdiscovery.routing.Route;
 
 import org.jspecify.annotations.Nullable;
 
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 
 /**
  * An instance as Consul's clients see it.
@@ -60,16 +62,24 @@ record ConsulEntry(
         return new ConsulEntry(instance.service(), instance, tags, site, leftOut);
     }
 
+    /** Consul's ids are unique within a node, so another port with the same id gets a new one. */
     private void addTo(Map<List<String>, ConsulEntry> all) {
-        all.putIfAbsent(List.of(node(), instance.id()), this);
+        ConsulEntry first = all.putIfAbsent(List.of(node(), instance.id()), this);
+        if (first != null && first.instance.port() != instance.port()) {
+            String id =
+                    UUID.nameUUIDFromBytes(
+                                    (instance.id() + ":" + instance.port())
+                                            .getBytes(StandardCharsets.UTF_8))
+                            .toString();
+            all.putIfAbsent(
+                    List.of(node(), id),
+                    new ConsulEntry(service, instance.withId(id), tags, site, leftOut));
+        }
     }
 
-    /**
-     * Returns the name of Consul's node. It has the port, because Traefik merges the instances of a
-     * node whose ids differ only in punctuation. It stays if another member holds the instance.
-     */
+    /** Returns the name of Consul's node, which some gateways call as a host. */
     String node() {
-        return instance.host() + "-" + instance.port();
+        return instance.host();
     }
 
     boolean isPassing() {

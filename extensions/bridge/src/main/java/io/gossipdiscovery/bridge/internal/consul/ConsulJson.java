@@ -6,6 +6,7 @@ import com.google.gson.JsonObject;
 
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.routing.Route;
+import io.gossipdiscovery.spi.node.Instances;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
@@ -72,7 +73,10 @@ record ConsulJson(String datacenter) {
             json.addProperty("version", instance.version());
         }
         instance.metadata().entrySet().stream()
-                .filter(it -> !Tags.isTag(it.getKey()))
+                .filter(
+                        it ->
+                                !Tags.isTag(it.getKey())
+                                        && !it.getKey().equals(Instances.EUREKA_METADATA))
                 .forEach(it -> json.addProperty(it.getKey(), it.getValue()));
         json.addProperty("secure", Boolean.toString(instance.secure())); // Spring reads this
         return json;
@@ -89,7 +93,7 @@ record ConsulJson(String datacenter) {
         json.addProperty("CheckID", "service:" + entry.instance().id());
         json.addProperty("Name", "Service '" + entry.service() + "' check");
         json.addProperty("Status", entry.status());
-        json.addProperty("Notes", "");
+        json.addProperty("Notes", "Port " + entry.instance().port());
         json.addProperty("Output", reason == null ? "" : "Gets no calls: " + reason.text());
         json.addProperty("ServiceID", entry.instance().id());
         json.addProperty("ServiceName", entry.service());

@@ -30,23 +30,13 @@ record Query(long index, Duration maxWait, Set<String> tags, boolean onlyPassing
     /** Maximum time that an answer waits, as in Consul. A longer time is cut. */
     private static final Duration MAX_WAIT = Duration.ofMinutes(10);
 
-    /** The parameters that each route accepts. Most choose among Consul's servers and caches. */
-    private static final Set<String> COMMON =
-            Set.of(
-                    "index",
-                    "wait",
-                    "dc",
-                    "token",
-                    "stale",
-                    "max_stale",
-                    "consistent",
-                    "leader",
-                    "cached",
-                    "pretty");
-
-    /** The parameters that some clients always send, and that mean nothing without a value. */
-    private static final Set<String> MAY_BE_EMPTY =
-            Set.of("filter", "near", "node-meta", "ns", "partition", "peer", "tag");
+    /**
+     * The parameters with which Consul would list fewer or other instances. Ignoring them would
+     * send calls to instances that the client has excluded. All other unknown parameters are
+     * ignored.
+     */
+    private static final Set<String> UNSUPPORTED =
+            Set.of("filter", "node-meta", "ns", "partition", "peer", "sameness-group");
 
     private static final Pattern TIME =
             Pattern.compile("(\\d{1,18}(?:\\.\\d{1,18})?)(ns|us|µs|ms|s|m|h)");
@@ -59,7 +49,7 @@ record Query(long index, Duration maxWait, Set<String> tags, boolean onlyPassing
      * @param more the parameters that only this route has
      */
     static Query of(Request request, Datacenters datacenters, Set<String> more) {
-        request.query().forEach((name, values) -> values.forEach(it -> check(name, it, more)));
+        request.query().forEach((name, values) -> values.forEach(it -> check(name, it)));
         for (String header : List.of("X-Consul-Namespace", "X-Consul-Partition")) {
             if (!request.header(header).isEmpty()) {
                 throw new Refusal(
@@ -70,10 +60,10 @@ record Query(long index, Duration maxWait, Set<String> tags, boolean onlyPassing
                 index(request.parameter("index")),
                 maxWait(request.parameter("wait")),
                 request.query().getOrDefault("tag", List.of()).stream()
-                        .filter(tag -> !tag.isEmpty())
+                        .filter(tag -> !tag.isEmpty() && more.contains("tag"))
                         .map(tag -> tag.toLowerCase(Locale.ROOT))
                         .collect(Collectors.toSet()),
-                onlyPassing(request.parameter("passing")),
+                more.contains("passing") && onlyPassing(request.parameter("passing")),
                 site(request, datacenters));
     }
 
@@ -94,18 +84,11 @@ record Query(long index, Duration maxWait, Set<String> tags, boolean onlyPassing
         return site.isEmpty() ? name : ServiceName.inSite(name, site);
     }
 
-    private static void check(String name, String value, Set<String> more) {
-        boolean isAccepted =
-                COMMON.contains(name)
-                        || more.contains(name)
-                        || MAY_BE_EMPTY.contains(name) && value.isEmpty()
-                        // grpc-consul-resolver always sends this. All instances are equally near.
-                        || name.equals("near") && value.equals("_agent");
-        if (!isAccepted) {
-            String shown =
-                    name.matches("[\\w-]{1,32}") ? "the parameter '" + name + "'" : "a parameter";
+    private static void check(String name, String value) {
+        if (UNSUPPORTED.contains(name) && !value.isEmpty()) {
             throw new Refusal(
-                    400, "This bridge does not support " + shown + " here: leave it out.");
+                    400,
+                    "This bridge does not support the parameter '" + name + "': leave it out.");
         }
     }
 

@@ -10,7 +10,7 @@ import java.util.function.Function;
 /** The instances of one service or of all at one index, and the answers that were made of them. */
 final class Snapshot {
     /** Maximum number of kept answers. At the limit, the least recently used one is dropped. */
-    private static final int MAX_ANSWERS = 16;
+    private static final int MAX_ANSWERS = 4;
 
     final long index;
     final List<ConsulEntry> entries;

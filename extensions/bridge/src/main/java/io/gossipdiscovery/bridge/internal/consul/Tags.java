@@ -28,7 +28,8 @@ public final class Tags {
         return tags.stream().anyMatch(tag::equalsIgnoreCase);
     }
 
-    static boolean isTag(String name) {
+    /** Returns whether a metadata entry with this name is a tag. */
+    public static boolean isTag(String name) {
         return name.startsWith(PREFIX) && NAME.matcher(name).matches();
     }
 

@@ -62,6 +62,11 @@ public final class DnsAnswers {
     public enum Transport {
         /** Needs no fragments, and gives little to somebody who forges the sender's address. */
         UDP(1232),
+        /**
+         * For an address that has got many bytes lately. The answer tells a real client to ask by
+         * TCP.
+         */
+        UDP_RATE_LIMITED(0),
         /** The size that HAProxy's usual configuration for Consul asks for. */
         UDP_ON_LOOPBACK(8192),
         TCP(65_535);

@@ -5,6 +5,9 @@ import io.gossipdiscovery.bridge.BridgeSettingException;
 import io.gossipdiscovery.bridge.internal.dns.DnsAnswers.Transport;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters.Count;
+import io.gossipdiscovery.bridge.internal.runtime.FairLimit;
+import io.gossipdiscovery.bridge.internal.runtime.Guarded;
+import io.gossipdiscovery.bridge.internal.runtime.RateLimit;
 import io.gossipdiscovery.bridge.internal.runtime.ServerPorts;
 import io.gossipdiscovery.spi.BackgroundLog;
 import io.netty.bootstrap.Bootstrap;
@@ -25,10 +28,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.LinkedHashSet;
-import java.util.Set;
+import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
@@ -48,9 +51,9 @@ public final class DnsServer {
     /**
      * The limits of TCP.
      *
-     * @param connections at the limit, the connection with the oldest query is closed
-     * @param unsentBytes bytes of answers that clients have not read. Above the limit, a connection
-     *     is closed if its answer must wait
+     * @param connections at the limit, the address with the most connections loses its oldest one
+     * @param unsentBytes bytes of answers that clients have not read. Above the limit, the address
+     *     with the most bytes loses a connection
      * @param idleTime time for the next complete query. Then the connection is closed
      */
     public record Limits(int connections, long unsentBytes, Duration idleTime) {
@@ -61,15 +64,24 @@ public final class DnsServer {
     private final DnsAnswers answers;
     private final Limits limits;
 
-    /** The connections. The one with the oldest query is first. */
-    private final Set<Channel> connections = new LinkedHashSet<>();
+    private final FairLimit<Channel> connections;
+    private final FairLimit<Channel> unsentBytes;
 
-    private long unsentBytes;
+    /**
+     * An address may use a quarter of the bridge's time, and a second at once. Further queries are
+     * dropped.
+     */
+    private final RateLimit workNanos = new RateLimit(250_000_000, 1_000_000_000);
+
+    /** Limits the bytes by which UDP answers exceed their queries, whose sender may be forged. */
+    private final RateLimit amplifiedBytes = new RateLimit(32 << 10, 128 << 10);
 
     public DnsServer(BridgeContext context, DnsAnswers answers, Limits limits) {
         this.context = context;
         this.answers = answers;
         this.limits = limits;
+        connections = new FairLimit<>(limits.connections, this::drop);
+        unsentBytes = new FairLimit<>(limits.unsentBytes, this::drop);
     }
 
     /** Opens both ports and returns their address. Do not call it on the event loop. */
@@ -100,12 +112,16 @@ public final class DnsServer {
                 context.counters().add(Count.DNS_DROPPED);
                 return;
             }
-            boolean isLocal = packet.sender().getAddress().isLoopbackAddress();
-            byte[] answer =
-                    answers.answer(
-                            ByteBufUtil.getBytes(packet.content()),
-                            isLocal ? Transport.UDP_ON_LOOPBACK : Transport.UDP);
+            InetAddress client = packet.sender().getAddress();
+            Transport transport = transportFor(client);
+            byte[] answer = answer(client, packet.content(), transport);
             if (answer != null) {
+                if (transport == Transport.UDP) {
+                    amplifiedBytes.spend(
+                            client,
+                            Math.max(0, answer.length - packet.content().readableBytes()),
+                            System.nanoTime());
+                }
                 channel.writeAndFlush(
                         new DatagramPacket(Unpooled.wrappedBuffer(answer), packet.sender()));
             }
@@ -117,10 +133,30 @@ public final class DnsServer {
         }
     }
 
-    private void accept(Channel channel) {
-        if (connections.size() >= limits.connections) {
-            drop(connections.iterator().next());
+    private Transport transportFor(InetAddress client) {
+        if (client.isLoopbackAddress()) {
+            return Transport.UDP_ON_LOOPBACK;
         }
+        return amplifiedBytes.isExceeded(client, System.nanoTime())
+                ? Transport.UDP_RATE_LIMITED
+                : Transport.UDP;
+    }
+
+    /** Returns null if the query gets no answer. */
+    private byte @Nullable [] answer(InetAddress client, ByteBuf query, Transport transport) {
+        // Forged UDP packets must not use up the time that their victim has for TCP.
+        Object account = List.of(client, transport == Transport.TCP);
+        long startNanos = System.nanoTime();
+        if (workNanos.isExceeded(account, startNanos)) {
+            context.counters().add(Count.DNS_DROPPED);
+            return null;
+        }
+        byte[] answer = answers.answer(ByteBufUtil.getBytes(query), transport);
+        workNanos.spend(account, System.nanoTime() - startNanos, startNanos);
+        return answer;
+    }
+
+    private void accept(Channel channel) {
         channel.config().setRecvByteBufAllocator(new FixedRecvByteBufAllocator(READ_BYTES));
         Tcp tcp = new Tcp(channel);
         channel.pipeline()
@@ -133,13 +169,17 @@ public final class DnsServer {
         private final Channel channel;
         private @Nullable Future<?> timeout;
 
+        private final InetAddress client;
+        private long unsent;
+
         Tcp(Channel channel) {
+            client = ((InetSocketAddress) channel.remoteAddress()).getAddress();
             this.channel = channel;
         }
 
         void awaitQuery() {
             forget();
-            connections.add(channel);
+            connections.put(client, channel, 1);
             Runnable close = channel::close;
             timeout =
                     context.loop().schedule(close, limits.idleTime.toNanos(), TimeUnit.NANOSECONDS);
@@ -154,10 +194,7 @@ public final class DnsServer {
 
         @Override
         protected void channelRead0(ChannelHandlerContext unused, ByteBuf query) {
-            byte[] answer =
-                    channel.isActive()
-                            ? answers.answer(ByteBufUtil.getBytes(query), Transport.TCP)
-                            : null;
+            byte[] answer = channel.isActive() ? answer(client, query, Transport.TCP) : null;
             if (answer == null) {
                 channel.close();
                 return;
@@ -171,11 +208,20 @@ public final class DnsServer {
                                     .writeBytes(answer));
             if (!written.isDone()) {
                 int bytes = Math.max(answer.length, READ_BYTES); // a small one needs memory, too
-                unsentBytes += bytes;
-                written.addListener(done -> unsentBytes -= bytes);
-                if (unsentBytes > limits.unsentBytes) {
-                    drop(channel);
-                }
+                addUnsent(bytes);
+                written.addListener(done -> addUnsent(-bytes));
+            }
+        }
+
+        private void addUnsent(int bytes) {
+            unsent += bytes;
+            if (unsent > limits.unsentBytes && channel.isOpen()) {
+                drop(channel);
+            }
+            if (unsent > 0 && channel.isOpen()) {
+                unsentBytes.put(client, channel, unsent);
+            } else {
+                unsentBytes.remove(channel);
             }
         }
 
@@ -193,6 +239,7 @@ public final class DnsServer {
     }
 
     private void count(Throwable cause) {
+        Guarded.reportIfFatal(cause);
         if (cause instanceof DecoderException) {
             context.counters().add(Count.DNS_INVALID);
         } else if (!(cause instanceof IOException)

@@ -146,7 +146,8 @@ interface DocumentWriter {
             char[] chars = value.toCharArray();
             for (int i = 0; i < chars.length; i++) {
                 // One character that XML does not allow would cost a client the whole list.
-                chars[i] = chars[i] < ' ' || chars[i] > 0xfffd ? 0xfffd : chars[i];
+                boolean isControl = chars[i] < ' ' && "\t\n\r".indexOf(chars[i]) < 0;
+                chars[i] = isControl || chars[i] > 0xfffd ? 0xfffd : chars[i];
             }
             begin(name);
             out.writeCharacters(chars, 0, chars.length);

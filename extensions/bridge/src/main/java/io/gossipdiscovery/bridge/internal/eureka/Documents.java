@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.zip.GZIPOutputStream;
 
 import javax.xml.stream.XMLStreamException;
@@ -31,6 +32,13 @@ import javax.xml.stream.XMLStreamException;
  * @param isJson false for XML
  */
 public record Documents(boolean isJson, boolean isGzipped) {
+    /** The values of Eureka's {@code actionType}. */
+    enum Action {
+        ADDED,
+        MODIFIED,
+        DELETED
+    }
+
     @FunctionalInterface
     private interface Content {
         void write(DocumentWriter out) throws IOException, XMLStreamException;
@@ -50,6 +58,14 @@ public record Documents(boolean isJson, boolean isGzipped) {
      * @param applications the instances of each one
      */
     public Response applications(Collection<List<EurekaRegistration>> applications, String hash) {
+        return applications(applications, hash, any -> Action.ADDED);
+    }
+
+    /** Writes a list of applications in which each instance says what has happened to it. */
+    Response applications(
+            Collection<List<EurekaRegistration>> applications,
+            String hash,
+            Function<EurekaRegistration, Action> actions) {
         return write(
                 out -> {
                     out.begin("applications");
@@ -57,7 +73,7 @@ public record Documents(boolean isJson, boolean isGzipped) {
                     out.text("apps__hashcode", hash);
                     out.beginList("application");
                     for (List<EurekaRegistration> instances : applications) {
-                        application(out, instances);
+                        application(out, instances, actions);
                     }
                     out.endList();
                     out.end();
@@ -65,11 +81,11 @@ public record Documents(boolean isJson, boolean isGzipped) {
     }
 
     Response application(List<EurekaRegistration> instances) {
-        return write(out -> application(out, instances));
+        return write(out -> application(out, instances, any -> Action.ADDED));
     }
 
     public Response instance(EurekaRegistration instance) {
-        return write(out -> instance(out, instance));
+        return write(out -> instance(out, instance, Action.ADDED));
     }
 
     private Response write(Content content) {
@@ -92,25 +108,28 @@ public record Documents(boolean isJson, boolean isGzipped) {
         return isGzipped ? response.withHeader("Content-Encoding", "gzip") : response;
     }
 
-    private void application(DocumentWriter out, List<EurekaRegistration> instances)
+    private void application(
+            DocumentWriter out,
+            List<EurekaRegistration> instances,
+            Function<EurekaRegistration, Action> actions)
             throws IOException, XMLStreamException {
         out.begin("application");
-        out.text("name", instances.get(0).instance().service().toUpperCase(Locale.ROOT));
+        out.text("name", appOf(instances.get(0)));
         out.beginList("instance");
         for (EurekaRegistration instance : instances) {
-            instance(out, instance);
+            instance(out, instance, actions.apply(instance));
         }
         out.endList();
         out.end();
     }
 
-    private void instance(DocumentWriter out, EurekaRegistration it)
+    private void instance(DocumentWriter out, EurekaRegistration it, Action action)
             throws IOException, XMLStreamException {
         Instance instance = it.instance();
         out.begin("instance");
-        out.text("instanceId", instance.id());
-        out.text("hostName", instance.host());
-        out.text("app", instance.service().toUpperCase(Locale.ROOT));
+        out.text("instanceId", it.getOr(EurekaField.ORIGINAL_ID, instance.id()));
+        out.text("hostName", it.getOr(EurekaField.ORIGINAL_HOST, instance.host()));
+        out.text("app", appOf(it));
         out.text("ipAddr", it.get(EurekaField.IP));
         out.text("status", EurekaRegistration.status(instance.status().name()).name());
         out.text(isJson ? "overriddenStatus" : "overriddenstatus", it.override().name());
@@ -122,7 +141,7 @@ public record Documents(boolean isJson, boolean isGzipped) {
         out.number("countryId", 1);
         dataCenter(out, it);
         lease(out, it);
-        Map<String, String> shown = new TreeMap<>(instance.metadata());
+        Map<String, String> shown = metadataOf(it);
         shown.remove(Instance.PROBE); // the bridge may have added it for the other nodes
         metadata(out, shown);
         for (Map.Entry<EurekaField, String> field : RegistrationReader.TEXTS.entrySet()) {
@@ -133,7 +152,7 @@ public record Documents(boolean isJson, boolean isGzipped) {
         out.text("isCoordinatingDiscoveryServer", "false");
         out.text("lastUpdatedTimestamp", String.valueOf(it.number(EurekaField.DIRTY)));
         out.text("lastDirtyTimestamp", String.valueOf(it.number(EurekaField.DIRTY)));
-        out.text("actionType", "ADDED");
+        out.text("actionType", action.name());
         out.end();
     }
 
@@ -165,10 +184,21 @@ public record Documents(boolean isJson, boolean isGzipped) {
         out.end();
     }
 
+    private static String appOf(EurekaRegistration it) {
+        return it.getOr(EurekaField.ORIGINAL_APP, it.instance().service()).toUpperCase(Locale.ROOT);
+    }
+
+    /** Returns a new map with all metadata that Eureka's clients see. */
+    static Map<String, String> metadataOf(EurekaRegistration it) {
+        Map<String, String> all = texts(it.get(EurekaField.PRIVATE_METADATA));
+        all.putAll(it.instance().metadata());
+        return all;
+    }
+
     private static Map<String, String> texts(String json) {
         Map<String, String> texts = new TreeMap<>();
         try {
-            if (JsonParser.parseString(json) instanceof JsonObject object) {
+            if (!json.isEmpty() && JsonParser.parseString(json) instanceof JsonObject object) {
                 object.keySet().stream()
                         .filter(key -> object.get(key).isJsonPrimitive())
                         .forEach(key -> texts.put(key, object.get(key).getAsString()));

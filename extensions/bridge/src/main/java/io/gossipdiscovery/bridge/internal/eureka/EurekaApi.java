@@ -1,12 +1,15 @@
 package io.gossipdiscovery.bridge.internal.eureka;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.bridge.internal.access.Party;
 import io.gossipdiscovery.bridge.internal.access.ServicePatterns;
+import io.gossipdiscovery.bridge.internal.http.AccessCheck;
 import io.gossipdiscovery.bridge.internal.http.Handler;
 import io.gossipdiscovery.bridge.internal.http.Refusal;
 import io.gossipdiscovery.bridge.internal.http.Request;
 import io.gossipdiscovery.bridge.internal.http.Response;
 import io.gossipdiscovery.bridge.internal.readiness.ReadinessTracker;
+import io.gossipdiscovery.bridge.internal.registry.Capacity;
 import io.gossipdiscovery.bridge.internal.registry.ClientPortMonitor;
 import io.gossipdiscovery.bridge.internal.registry.ClusterRegistrations;
 import io.gossipdiscovery.bridge.internal.registry.DoubleRegistrationWarnings;
@@ -17,22 +20,25 @@ import io.gossipdiscovery.bridge.internal.registry.Lease;
 import io.gossipdiscovery.bridge.internal.registry.Registry;
 import io.gossipdiscovery.bridge.internal.registry.SocketConnector;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
+import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters.Count;
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
+import io.gossipdiscovery.bridge.internal.runtime.Guarded;
 import io.gossipdiscovery.bridge.internal.runtime.Scheduler;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.Subscription;
+import io.gossipdiscovery.spi.BackgroundLog;
 import io.netty.channel.Channel;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -40,9 +46,12 @@ import java.util.concurrent.TimeUnit;
 public final class EurekaApi implements Handler {
     private static final long TICK_MILLIS = 500;
     private static final String FULL =
-            "It refuses further Eureka clients. Move some of them to the starter, or register less metadata.";
+            "It refuses further Eureka clients of %s. Move some of them to the starter, or register less metadata.";
     private static final Response OK = Response.empty(200);
 
+    private static final Logger log = BackgroundLog.getLogger(EurekaApi.class);
+
+    private final RefusalLog refusals = new RefusalLog();
     private final BridgeContext context;
     private final GossipDiscovery node;
     private final ReadinessTracker startup;
@@ -69,29 +78,66 @@ public final class EurekaApi implements Handler {
         doubleRegistrations = new DoubleRegistrationWarnings(node);
     }
 
-    /** Starts the timers, watchers and threads. The result ends those outside the event loop. */
-    public Subscription start() {
+    /**
+     * Starts the timers, watchers and threads. The result ends those outside the event loop.
+     *
+     * @param access lets the copy of an old server warn of clients that no token would admit
+     */
+    public Subscription start(AccessCheck access) {
         List<Subscription> parts = new ArrayList<>();
         parts.add(names::close);
         parts.add(node.watch(node::catalog, any -> registry.catalogChanged(), context.loop()));
         parts.add(node.watch(node::catalog, listing::remember, context.loop()));
         parts.add(startup.compareWithOtherBridges());
         if (!context.config().copyFrom().isEmpty()) {
-            parts.add(new OldServerCopier(context, registry, startup, doubleRegistrations).start());
+            parts.add(
+                    new OldServerCopier(
+                                    context,
+                                    registry,
+                                    startup,
+                                    doubleRegistrations,
+                                    access::mayAnyoneRegister)
+                            .start());
         }
         context.loop()
                 .scheduleWithFixedDelay(
-                        this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+                        Guarded.task(this::tick), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
         return () -> parts.forEach(Subscription::close);
     }
 
     private void tick() {
         registry.tick(System.nanoTime());
         node.held().announce(ProblemKind.BRIDGE_IN_DOUBT, registry.suspicion());
-        node.held()
-                .announce(
-                        ProblemKind.BRIDGE_FULL,
-                        registry.isFull() ? Optional.of(FULL) : Optional.empty());
+        node.held().announce(ProblemKind.BRIDGE_FULL, registry.fullParty().map(FULL::formatted));
+        listing.refresh();
+    }
+
+    /**
+     * Ends the registrations of a party whose token has been removed. Call it on the event loop.
+     */
+    public void revoke(String party) {
+        int count = registry.revoke(party);
+        if (count > 0) {
+            log.info(
+                    "The bridge has removed the {} instances of {}, which is no longer in the token file",
+                    count,
+                    party);
+        }
+    }
+
+    @Override
+    public void refused(Request request, Refusal refusal) {
+        List<String> path = request.path();
+        if (request.method().equals("POST")
+                && path.size() > 2
+                && path.get(path.size() - 2).equals("apps")) {
+            context.counters().add(Count.EUREKA_REFUSED);
+            refusals.refused(
+                    request.party().name(),
+                    CatalogNames.service(path.get(path.size() - 1)),
+                    refusal,
+                    System.nanoTime());
+        }
     }
 
     @Override
@@ -101,8 +147,18 @@ public final class EurekaApi implements Handler {
             throw unknownPath();
         }
         path = path.subList(path.get(1).equals("v2") ? 2 : 1, path.size());
-        return CompletableFuture.completedFuture(
-                request.method().equals("GET") ? read(request, path) : write(request, path));
+        if (request.method().equals("GET")) {
+            return CompletableFuture.completedFuture(read(request, path));
+        }
+        if (node.diagnostics().isJoining()) {
+            throw new Refusal(503, "This bridge is joining its cluster. That takes up to 5 s.");
+        }
+        try {
+            return CompletableFuture.completedFuture(write(request, path));
+        } catch (Refusal refusal) {
+            refused(request, refusal);
+            throw refusal;
+        }
     }
 
     private static Refusal unknownPath() {
@@ -117,7 +173,7 @@ public final class EurekaApi implements Handler {
         startup.checkReady();
         Documents format = Documents.of(request);
         String name = path.size() > 1 ? path.get(1) : "";
-        String service = name.toLowerCase(Locale.ROOT);
+        String service = CatalogNames.service(name);
         return switch (path.isEmpty() ? "" : path.get(0) + "/" + (path.size() - 1)) {
             case "apps/0" -> listing.all(format);
             case "apps/1" ->
@@ -125,14 +181,11 @@ public final class EurekaApi implements Handler {
                             ? listing.delta(format)
                             : listing.application(service, format);
             case "apps/2" -> {
-                EurekaRegistration listed = listing.instance(service, path.get(2));
-                yield instance(
-                        listed != null
-                                ? listed
-                                : key(service, path.get(2)).map(registry::findMember).orElse(null),
-                        format);
+                Instance.Key key = CatalogNames.key(name, path.get(2));
+                EurekaRegistration listed = listing.instance(service, key.id());
+                yield instance(listed != null ? listed : registry.findMember(key), format);
             }
-            case "instances/1" -> instance(listing.instance(null, name), format);
+            case "instances/1" -> instance(listing.instance(null, CatalogNames.id(name)), format);
             case "vips/1" -> listing.vip(EurekaField.VIP, name, format);
             case "svips/1" -> listing.vip(EurekaField.SECURE_VIP, name, format);
             default -> throw unknownPath();
@@ -152,31 +205,25 @@ public final class EurekaApi implements Handler {
         if (path.size() < 2 || path.size() > 4 || !path.get(0).equals("apps")) {
             throw unknownPath();
         }
-        String service = path.get(1).toLowerCase(Locale.ROOT);
-        if (!request.mayRegister().matches(service)) {
+        String service = CatalogNames.service(path.get(1));
+        if (!request.party().mayRegister().matches(service)) {
             throw new Refusal(403, "This token may not register or change this application.");
         }
-        if (node.diagnostics().isJoining()) {
-            throw new Refusal(503, "This bridge is joining its cluster. That takes up to 5 s.");
-        }
+
         if (SiteNames.hasSite(node.catalog(), service)) {
             throw new Refusal(
                     403,
                     "This name ends in the name of a site. Use the plain name, at a bridge of that site.");
         }
         String target = path.size() == 4 ? "id/" + path.get(3) : path.size() == 3 ? "id" : "app";
-        Optional<Instance.Key> key = key(service, path.size() > 2 ? path.get(2) : "");
-        if (path.size() > 2 && key.isEmpty()) {
-            return notFound();
-        }
+        Instance.Key key = CatalogNames.key(service, path.size() > 2 ? path.get(2) : "");
         try {
             return switch (request.method() + " " + target) {
                 case "POST app" -> register(request, service);
-                case "PUT id" -> renew(request, key.orElseThrow());
-                case "DELETE id" -> cancel(key.orElseThrow());
-                case "PUT id/status", "DELETE id/status" ->
-                        changeStatus(request, key.orElseThrow());
-                case "PUT id/metadata" -> changeMetadata(request, key.orElseThrow());
+                case "PUT id" -> renew(request, key);
+                case "DELETE id" -> cancel(key);
+                case "PUT id/status", "DELETE id/status" -> changeStatus(request, key);
+                case "PUT id/metadata" -> changeMetadata(request, key);
                 default -> throw new Refusal(405, "Eureka's API has no such request.");
             };
         } catch (IllegalArgumentException e) {
@@ -184,24 +231,25 @@ public final class EurekaApi implements Handler {
         }
     }
 
-    /** Returns empty if no instance can have these names. */
-    private static Optional<Instance.Key> key(String service, String id) {
-        try {
-            return Optional.of(new Instance.Key(service, id));
-        } catch (IllegalArgumentException e) {
-            return Optional.empty();
+    private static EurekaRegistration readRegistration(Request request) {
+        String type = request.header("Content-Type").toLowerCase(Locale.ROOT);
+        if (!type.contains("json") && !type.contains("xml")) {
+            throw new Refusal(415, "Set the Content-Type to application/json or application/xml.");
         }
+        EurekaRegistration sent =
+                type.contains("json")
+                        ? RegistrationReader.read(request.body())
+                        : RegistrationReader.readXml(request.body());
+        return RegistrationReader.withMetadata(sent, Map.of(), request.party().maySetTags())
+                .with(EurekaField.OWNER, request.party().name());
     }
 
     private Response register(Request request, String service) {
-        if (!request.header("Content-Type").toLowerCase(Locale.ROOT).contains("json")) {
-            throw new Refusal(415, "Register with JSON, and Content-Type: application/json.");
-        }
-        EurekaRegistration registration = RegistrationReader.read(request.body());
+        EurekaRegistration registration = readRegistration(request);
         if (!registration.instance().service().equals(service)) {
             throw new Refusal(400, "The URL names another application than 'app' in the body.");
         }
-        if (!registration.vips().stream().allMatch(request.mayRegister()::matches)) {
+        if (!registration.vips().stream().allMatch(request.party().mayRegister()::matches)) {
             throw new Refusal(403, "This token may not register this VIP address.");
         }
         SiteNames.check(node.catalog(), registration);
@@ -220,6 +268,12 @@ public final class EurekaApi implements Handler {
             return notFound();
         }
         heard(lease, request.connection());
+        String party = request.party().name();
+        if (Party.isToken(party) && !party.equals(Capacity.partyOf(lease.instance()))) {
+            // The client has moved to this token, so removing its earlier one must not remove it.
+            registry.change(
+                    EurekaRegistration.unpack(lease.instance()).with(EurekaField.OWNER, party));
+        }
         return OK;
     }
 
@@ -254,7 +308,10 @@ public final class EurekaApi implements Handler {
         if (registry.findMember(key) != null && request.parameter("lastDirtyTimestamp") == null) {
             throw belongsToMember();
         }
-        if (isSet || known.override() != InstanceStatus.UNKNOWN) {
+        // As in Eureka, setting the status that an instance already has creates no override.
+        if (isSet
+                ? status != known.instance().status()
+                : known.override() != InstanceStatus.UNKNOWN) {
             registry.change(known.withStatus(status, isSet ? status : InstanceStatus.UNKNOWN));
         }
         return OK;
@@ -271,8 +328,10 @@ public final class EurekaApi implements Handler {
         Map<String, String> more = new HashMap<>();
         request.query().forEach((name, values) -> more.put(name, values.get(0)));
         more.remove("token"); // it would be shown to everybody
-        registry.change(
-                SiteNames.check(node.catalog(), RegistrationReader.withMetadata(known, more)));
+        EurekaRegistration changed =
+                RegistrationReader.withMetadata(known, more, request.party().maySetTags());
+        registry.requireRoom(changed);
+        registry.change(SiteNames.check(node.catalog(), changed));
         return OK;
     }
 

@@ -1,6 +1,8 @@
 package io.gossipdiscovery.bridge.internal.eureka;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.bridge.internal.eureka.Documents.Action;
+import io.gossipdiscovery.bridge.internal.eureka.RecentChanges.Listed;
 import io.gossipdiscovery.bridge.internal.http.Refusal;
 import io.gossipdiscovery.bridge.internal.http.Response;
 import io.gossipdiscovery.bridge.internal.registry.EurekaField;
@@ -24,6 +26,7 @@ import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -36,7 +39,7 @@ import java.util.function.Supplier;
 /** Answers the requests that read, and keeps the answers until the catalog changes. */
 final class Listing {
     /** Maximum size of the kept answers. At the limit, all are dropped. */
-    private static final int MAX_KEPT_BYTES = 16 << 20;
+    private static final int MAX_KEPT_BYTES = 8 << 20;
 
     /**
      * Answers are kept in spite of changes for this multiple of the time that they took to write.
@@ -58,6 +61,8 @@ final class Listing {
                     vipsIn(EurekaField.VIP),
                     EurekaField.SECURE_VIP,
                     vipsIn(EurekaField.SECURE_VIP));
+    private final RecentChanges changes = new RecentChanges();
+    private @Nullable Catalog compared;
     private Catalog catalog;
     private long namesVersion;
     private long keptBytes;
@@ -88,14 +93,35 @@ final class Listing {
     }
 
     /**
-     * Answers with no changes, and a hash that cannot match. So the client fetches the whole list.
-     * Eureka's own hash only counts statuses, and would not show that an instance was replaced.
-     * Python's client skips a delta that it has seen, so the hash changes with the contents.
+     * Answers with the recent changes, and a hash that cannot match. So a client that checks the
+     * hash also fetches the whole list. Eureka's own hash only counts statuses, and would not show
+     * that an instance was replaced. Python's client skips a delta that it has seen, so the hash
+     * changes with the contents.
      */
     Response delta(Documents format) {
-        return keep(
-                new Key("delta", "", format),
-                () -> format.applications(List.of(), "FULL_" + Long.toHexString(edition) + "_"));
+        refresh();
+        List<RecentChanges.Change> recent = changes.list(System.nanoTime());
+        // While the catalog stays the same, the list changes only by losing its oldest entries.
+        return keptAnswer(
+                new Key("delta", String.valueOf(recent.size()), format),
+                () -> delta(recent, format));
+    }
+
+    private Response delta(List<RecentChanges.Change> recent, Documents format) {
+        Map<String, List<EurekaRegistration>> applications =
+                new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        Map<EurekaRegistration, Action> actions = new IdentityHashMap<>();
+        for (RecentChanges.Change change : recent) {
+            EurekaRegistration it = describe(change.listed());
+            applications
+                    .computeIfAbsent(change.listed().service(), any -> new ArrayList<>())
+                    .add(it);
+            actions.put(it, change.action());
+        }
+        return format.applications(
+                applications.values(),
+                "FULL_" + Long.toHexString(edition) + "_",
+                it -> actions.getOrDefault(it, Action.ADDED));
     }
 
     Response vip(EurekaField field, String vip, Documents format) {
@@ -135,7 +161,11 @@ final class Listing {
         return null;
     }
 
-    private Response keep(Key key, Supplier<Response> write) {
+    /**
+     * Takes the latest catalog. Call it regularly, because a client of another bridge may ask for
+     * the delta at any time.
+     */
+    void refresh() {
         long start = System.nanoTime();
         boolean isOld = catalog != node.catalog() || namesVersion != names.version();
         boolean isRested = start - sinceNanos >= Math.min(MAX_REST_NANOS, REST_FACTOR * workNanos);
@@ -147,6 +177,23 @@ final class Listing {
             keptBytes = 0;
             workNanos = 0;
         }
+        if (compared != catalog) {
+            compared = catalog;
+            changes.update(
+                    catalog.services().stream()
+                            .flatMap(it -> listed(catalog, it).stream())
+                            .toList(),
+                    start);
+        }
+    }
+
+    private Response keep(Key key, Supplier<Response> write) {
+        refresh();
+        return keptAnswer(key, write);
+    }
+
+    private Response keptAnswer(Key key, Supplier<Response> write) {
+        long start = System.nanoTime();
         Response response = kept.get(key);
         if (response == null) {
             response = write.get();
@@ -175,34 +222,41 @@ final class Listing {
         return format.applications(applications, hash.toString());
     }
 
-    /**
-     * Returns the instances that get calls as UP, and the other live ones with another status. A
-     * member whose gossip has failed stays UP while it answers, because Eureka would list it too.
-     */
     private List<EurekaRegistration> instances(
             Catalog from, String service, Predicate<Instance> filter) {
+        return listed(from, service).stream()
+                .filter(it -> filter.test(it.entry().instance()))
+                .map(this::describe)
+                .toList();
+    }
+
+    /**
+     * Returns the instances that get calls as UP, and the other live ones with another status. A
+     * member whose gossip has failed stays UP while it answers, and so does a client without a
+     * port, because Eureka would list them so.
+     */
+    private List<Listed> listed(Catalog from, String service) {
         remember(from);
         Route route = router.route(from, service.toLowerCase(Locale.ROOT));
-        List<EurekaRegistration> all = new ArrayList<>();
-        for (CatalogEntry entry : route.entries()) {
-            if (filter.test(entry.instance())) {
-                all.add(describe(service, entry, InstanceStatus.UP));
-            }
-        }
-        for (Map.Entry<CatalogEntry, Route.Reason> leftOut : route.leftOut().entrySet()) {
-            CatalogEntry entry = leftOut.getKey();
-            if (!filter.test(entry.instance())) {
-                continue;
-            }
-            if (!entry.isHeld()
-                    && entry.isUp()
-                    && from.portChecks().get(entry.instance()) == PortStatus.ANSWERING) {
-                all.add(describe(service, entry, InstanceStatus.UP));
-            } else if (leftOut.getValue() != Route.Reason.LOST
-                    && leftOut.getValue() != Route.Reason.SUSPENDED) {
-                all.add(describe(service, entry, notUp(entry.instance().status())));
-            }
-        }
+        List<Listed> all = new ArrayList<>();
+        route.entries().forEach(it -> all.add(new Listed(service, it, InstanceStatus.UP)));
+        route.leftOut()
+                .forEach(
+                        (entry, reason) -> {
+                            boolean staysUp =
+                                    entry.isHeld()
+                                            ? reason == Route.Reason.NO_PORT
+                                            : from.portChecks().get(entry.instance())
+                                                    == PortStatus.ANSWERING;
+                            if (entry.isUp() && staysUp) {
+                                all.add(new Listed(service, entry, InstanceStatus.UP));
+                            } else if (reason != Route.Reason.LOST
+                                    && reason != Route.Reason.SUSPENDED) {
+                                all.add(
+                                        new Listed(
+                                                service, entry, notUp(entry.instance().status())));
+                            }
+                        });
         return all;
     }
 
@@ -219,6 +273,7 @@ final class Listing {
         if (!service.equalsIgnoreCase(it.instance().service())) {
             try {
                 return new EurekaRegistration(it.instance().withService(service), it.fields())
+                        .with(EurekaField.ORIGINAL_APP, "")
                         .with(EurekaField.VIP, service)
                         .with(EurekaField.SECURE_VIP, service);
             } catch (IllegalArgumentException e) {
@@ -243,14 +298,16 @@ final class Listing {
         return remote;
     }
 
-    private EurekaRegistration describe(String service, CatalogEntry entry, InstanceStatus status) {
+    private EurekaRegistration describe(Listed listed) {
+        String service = listed.service();
+        CatalogEntry entry = listed.entry();
         EurekaRegistration it =
                 named(
                         service,
                         entry,
                         EurekaRegistration.unpack(
                                         RemoteInstances.shown(service, entry.instance())
-                                                .withStatus(status))
+                                                .withStatus(listed.status()))
                                 .withAllowedAddresses(node.self().address()));
         if (EurekaRegistration.isMarked(entry)) {
             return it;

@@ -3,12 +3,15 @@ package io.gossipdiscovery.bridge.internal.eureka;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
+import com.google.gson.JsonPrimitive;
 import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
 
+import io.gossipdiscovery.bridge.internal.registry.Capacity;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.spi.Printable;
 
-import java.io.ByteArrayInputStream;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -20,6 +23,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.DoubleAdder;
 import java.util.zip.GZIPInputStream;
 
 /** Reads the instances of a Eureka server. Blocks. */
@@ -32,6 +36,19 @@ record OldServer(URI uri) {
 
     /** Maximum size of the list after unpacking. A larger one is a failure. */
     private static final int MAX_BYTES = 16 << 20;
+
+    /**
+     * Maximum size of one instance in the list, whose tree needs much more memory. A larger one is
+     * a failure.
+     */
+    private static final int MAX_INSTANCE_BYTES = 256 << 10;
+
+    /**
+     * Maximum number of problems that are collected. Further ones are named after these are fixed.
+     */
+    private static final int MAX_PROBLEMS = 200;
+
+    static final String NO_ROOM = "some instances do not fit into the bridge";
 
     /**
      * The list of a server.
@@ -68,7 +85,7 @@ record OldServer(URI uri) {
             boolean isGzipped = "gzip".equals(http.getContentEncoding());
             try (InputStream raw = http.getInputStream();
                     InputStream in = isGzipped ? new GZIPInputStream(raw) : raw) {
-                return parse(in.readNBytes(MAX_BYTES));
+                return parse(new LimitedInput(in));
             }
         } finally {
             http.disconnect();
@@ -76,11 +93,15 @@ record OldServer(URI uri) {
     }
 
     /** Builds the tree of one instance at a time, because that of all needs much memory. */
-    private static Copy parse(byte[] body) throws IOException {
+    private static Copy parse(LimitedInput body) throws IOException {
         Copy copy = new Copy(new ArrayList<>(), new TreeSet<>());
-        var text = new InputStreamReader(new ByteArrayInputStream(body), StandardCharsets.UTF_8);
-        try (JsonReader in = new JsonReader(text)) {
-            Reading instance = () -> add(JsonParser.parseReader(in).getAsJsonObject(), copy);
+        DoubleAdder size = new DoubleAdder();
+        try (JsonReader in = new JsonReader(new InputStreamReader(body, StandardCharsets.UTF_8))) {
+            Reading instance =
+                    () -> {
+                        add(JsonParser.parseReader(in).getAsJsonObject(), copy, size);
+                        body.instanceEnded();
+                    };
             Reading application = () -> each(in, "instance", instance);
             if (each(in, "applications", () -> each(in, "application", application))) {
                 return copy;
@@ -88,7 +109,8 @@ record OldServer(URI uri) {
         } catch (IOException | JsonParseException | IllegalStateException e) {
             // see below
         }
-        throw new IOException("its answer is not Eureka's list in JSON, or has more than 16 MB");
+        throw new IOException(
+                "its answer is not Eureka's list in JSON, or has more than 16 MiB, or more than 256 KiB for one instance");
     }
 
     /** Reads one field of an object, and returns whether it has it. A list of one may be bare. */
@@ -115,12 +137,48 @@ record OldServer(URI uri) {
         return isFound;
     }
 
-    private static void add(JsonObject json, Copy copy) {
+    private static void add(JsonObject json, Copy copy, DoubleAdder size) {
         try {
-            copy.instances.add(RegistrationReader.read(json).pack());
+            Instance instance = RegistrationReader.read(json).pack();
+            size.add(Capacity.sizeOf(instance));
+            if (size.sum() <= Capacity.TOTAL) {
+                copy.instances.add(instance);
+            } else {
+                copy.problems.add(NO_ROOM);
+            }
         } catch (IllegalArgumentException e) {
-            boolean hasName = json.has("app") && json.get("app").isJsonPrimitive();
-            copy.problems.add((hasName ? json.get("app") : "?") + ": " + e.getMessage());
+            if (copy.problems.size() < MAX_PROBLEMS) {
+                String app =
+                        json.get("app") instanceof JsonPrimitive name ? name.getAsString() : "?";
+                copy.problems.add(Printable.of(app) + ": " + e.getMessage());
+            }
+        }
+    }
+
+    /**
+     * Fails if the list or one of its instances is too long, for example because it is a
+     * compression bomb.
+     */
+    private static final class LimitedInput extends FilterInputStream {
+        private long position;
+        private long limit = MAX_INSTANCE_BYTES;
+
+        LimitedInput(InputStream in) {
+            super(in);
+        }
+
+        void instanceEnded() {
+            limit = Math.min(MAX_BYTES, position + MAX_INSTANCE_BYTES);
+        }
+
+        @Override
+        public int read(byte[] bytes, int offset, int length) throws IOException {
+            int count = super.read(bytes, offset, length);
+            position += Math.max(0, count);
+            if (position > limit) {
+                throw new IOException("too long");
+            }
+            return count;
         }
     }
 

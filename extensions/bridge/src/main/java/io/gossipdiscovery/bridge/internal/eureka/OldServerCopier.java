@@ -7,6 +7,7 @@ import io.gossipdiscovery.bridge.internal.registry.DoubleRegistrationWarnings;
 import io.gossipdiscovery.bridge.internal.registry.EurekaRegistration;
 import io.gossipdiscovery.bridge.internal.registry.Registry;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
+import io.gossipdiscovery.bridge.internal.runtime.Guarded;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.spi.BackgroundLog;
@@ -25,6 +26,7 @@ import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /**
  * Copies the instances of an old Eureka server for as long as it answers. So the bridge knows the
@@ -36,13 +38,11 @@ final class OldServerCopier {
     /** Time between two looks at whether the node has joined, or the catalog has the copy. */
     private static final long POLL_MILLIS = 20;
 
-    /** Maximum number of problems in one warning. */
-    private static final int MAX_PROBLEMS = 20;
-
     private static final Logger log = BackgroundLog.getLogger(OldServerCopier.class);
 
     private final BridgeContext context;
     private final Registry registry;
+    private final Predicate<List<String>> isPermitted;
     private final ReadinessTracker startup;
     private final DoubleRegistrationWarnings doubleRegistrations;
     private final ScheduledExecutorService thread =
@@ -59,7 +59,9 @@ final class OldServerCopier {
             BridgeContext context,
             Registry registry,
             ReadinessTracker startup,
-            DoubleRegistrationWarnings doubleRegistrations) {
+            DoubleRegistrationWarnings doubleRegistrations,
+            Predicate<List<String>> isPermitted) {
+        this.isPermitted = isPermitted;
         this.doubleRegistrations = doubleRegistrations;
         this.context = context;
         this.registry = registry;
@@ -67,22 +69,24 @@ final class OldServerCopier {
     }
 
     Subscription start() {
-        thread.execute(this::read);
+        thread.execute(Guarded.task(this::read));
         return thread::shutdownNow;
     }
 
     private void read() {
         if (context.node().diagnostics().isJoining()) {
-            thread.schedule(this::read, POLL_MILLIS, TimeUnit.MILLISECONDS);
+            thread.schedule(Guarded.task(this::read), POLL_MILLIS, TimeUnit.MILLISECONDS);
             return;
         }
-        thread.schedule(this::read, INTERVAL_SECONDS, TimeUnit.SECONDS);
+        thread.schedule(Guarded.task(this::read), INTERVAL_SECONDS, TimeUnit.SECONDS);
         List<String> failures = new ArrayList<>();
         for (OldServer server : context.config().copyFrom().stream().map(OldServer::new).toList()) {
             try {
                 OldServer.Copy copy = server.read();
                 // Waits, so that copies do not pile up while the event loop is busy.
-                context.loop().submit(() -> apply(server, copy)).awaitUninterruptibly();
+                context.loop()
+                        .submit(Guarded.task(() -> apply(server, copy)))
+                        .awaitUninterruptibly();
                 return;
             } catch (IOException | IllegalArgumentException e) {
                 failures.add(server + " (" + e.getMessage() + ")");
@@ -105,10 +109,18 @@ final class OldServerCopier {
                 registry.copy(EurekaRegistration.unpack(instance), before.get(instance.key()));
                 doubleRegistrations.check(EurekaRegistration.unpack(instance));
                 copied.put(instance.key(), instance);
+                List<String> names = new ArrayList<>(EurekaRegistration.unpack(instance).vips());
+                names.add(instance.service());
+                if (!isPermitted.test(names)) {
+                    copy.problems()
+                            .add(
+                                    instance.service()
+                                            + ": no token may register this name together with its VIP addresses");
+                }
             } catch (IllegalArgumentException e) {
                 copy.problems().add(instance.service() + ": " + e.getMessage());
             } catch (Refusal e) {
-                copy.problems().add("some instances do not fit into the bridge");
+                copy.problems().add(OldServer.NO_ROOM);
             }
         }
         if (!copied.isEmpty()) { // a server that has just started lists nothing
@@ -126,9 +138,9 @@ final class OldServerCopier {
         }
         if (!problems.containsAll(copy.problems())) {
             log.warn(
-                    "The bridge cannot list some instances of {}. Mend them before you switch that server off: {}",
+                    "The bridge would refuse some instances of {}. Fix them before you switch that server off: {}",
                     server,
-                    copy.problems().stream().limit(MAX_PROBLEMS).toList());
+                    copy.problems());
         }
         problems = copy.problems();
         isFailing = false;

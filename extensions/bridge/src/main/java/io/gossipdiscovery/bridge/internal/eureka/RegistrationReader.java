@@ -5,6 +5,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 
+import io.gossipdiscovery.bridge.internal.consul.Tags;
 import io.gossipdiscovery.bridge.internal.registry.EurekaField;
 import io.gossipdiscovery.bridge.internal.registry.EurekaRegistration;
 import io.gossipdiscovery.model.Instance;
@@ -33,16 +34,26 @@ public final class RegistrationReader {
                             EurekaField.GROUP, "appGroupName",
                             EurekaField.ASG, "asgName"));
 
+    /** The metadata entries that an instance gets. Only Eureka's clients see further ones. */
+    private static final int MAX_SHARED_ENTRIES = 250;
+
     private RegistrationReader() {}
 
-    /** Reads the body of a registration. */
+    /** Reads the body of a registration in JSON. */
     public static EurekaRegistration read(byte[] body) {
-        JsonElement root;
         try {
-            root = JsonParser.parseString(new String(body, StandardCharsets.UTF_8));
+            return readRoot(JsonParser.parseString(new String(body, StandardCharsets.UTF_8)));
         } catch (JsonParseException e) {
             throw new IllegalArgumentException("the body is no valid JSON");
         }
+    }
+
+    /** Reads the body of a registration in XML. */
+    public static EurekaRegistration readXml(byte[] body) {
+        return readRoot(XmlToJson.convert(body));
+    }
+
+    private static EurekaRegistration readRoot(JsonElement root) {
         if (!root.isJsonObject() || !root.getAsJsonObject().has("instance")) {
             throw new IllegalArgumentException("the body has no object 'instance'");
         }
@@ -68,29 +79,75 @@ public final class RegistrationReader {
         fields.put(EurekaField.SECURE_PORT, String.valueOf(securePort));
         fields.put(EurekaField.PORT_ENABLED, String.valueOf(isEnabled(json, "port", true)));
 
-        String host = required(json, "hostName");
-        String id = text(json, "instanceId", readDataCenter(json, fields, host));
-        String service = required(json, "app").toLowerCase(Locale.ROOT);
-        String status = text(json, "status", "UP").toUpperCase(Locale.ROOT);
+        int used = isSecure ? securePort : port;
+        String status = text(json, "status", "UP");
         Instance instance =
-                Instance.of(service, id, host, isSecure ? securePort : port)
+                readNames(json, fields)
+                        .withPort(used < 0 || used > 65535 ? 0 : used)
                         .withSecure(isSecure)
                         .withStatus(EurekaRegistration.status(status));
-        return withMetadata(new EurekaRegistration(instance, fields), texts(json, "metadata"));
+        return withMetadata(
+                new EurekaRegistration(instance, fields), texts(json, "metadata"), true);
     }
 
-    /** Returns a registration with more metadata. */
-    static EurekaRegistration withMetadata(
-            EurekaRegistration registration, Map<String, String> more) {
-        if (more.containsKey(EurekaRegistration.MARK)) {
-            throw new IllegalArgumentException(
-                    "the bridge needs the metadata " + EurekaRegistration.MARK + " for itself");
+    /**
+     * Returns an instance with names that the catalog accepts, and keeps the originals that differ
+     * in the fields.
+     */
+    private static Instance readNames(JsonObject json, Map<EurekaField, String> fields) {
+        String app = required(json, "app");
+        String host = required(json, "hostName");
+        String id = text(json, "instanceId", readDataCenter(json, fields, host));
+        Instance.Key key = CatalogNames.key(app, id);
+        Instance instance;
+        try {
+            instance = Instance.of(key.service(), key.id(), host, 0);
+        } catch (IllegalArgumentException e) {
+            // A resolver may read an odd name, such as a number, as any address.
+            instance = Instance.of(key.service(), key.id(), required(json, "ipAddr"), 0);
         }
-        Map<String, String> all = new TreeMap<>(registration.instance().metadata());
+        fields.put(EurekaField.ORIGINAL_APP, app.equalsIgnoreCase(key.service()) ? "" : app);
+        fields.put(EurekaField.ORIGINAL_ID, id.equals(key.id()) ? "" : id);
+        fields.put(EurekaField.ORIGINAL_HOST, host.equals(instance.host()) ? "" : host);
+        return instance;
+    }
+
+    /**
+     * Returns a registration with more metadata. An entry that an instance cannot have, such as one
+     * with a line break, is kept for Eureka's clients only.
+     *
+     * @param maySetTags whether entries may become Consul tags. Otherwise, they are kept in the
+     *     same way
+     */
+    static EurekaRegistration withMetadata(
+            EurekaRegistration registration, Map<String, String> more, boolean maySetTags) {
+        Map<String, String> all = Documents.metadataOf(registration);
         all.putAll(more);
         all.remove("@class"); // Java's mark of an empty map
+        Map<String, String> shared = new TreeMap<>();
+        JsonObject others = new JsonObject();
+        all.forEach(
+                (name, value) -> {
+                    if (shared.size() < MAX_SHARED_ENTRIES
+                            && (maySetTags || !Tags.isTag(name))
+                            && canHave(registration.instance(), name, value)) {
+                        shared.put(name, value);
+                    } else {
+                        others.addProperty(name, value);
+                    }
+                });
         return new EurekaRegistration(
-                registration.instance().withMetadata(all), registration.fields());
+                        registration.instance().withMetadata(shared), registration.fields())
+                .with(EurekaField.PRIVATE_METADATA, others.isEmpty() ? "" : others.toString());
+    }
+
+    private static boolean canHave(Instance instance, String name, String value) {
+        try {
+            instance.withMetadata(Map.of(name, value));
+            return !name.equals(EurekaRegistration.MARK);
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
     }
 
     /** Returns the id of an instance that has no {@code instanceId}. */
@@ -112,8 +169,8 @@ public final class RegistrationReader {
                 json.get(name) instanceof JsonObject both
                         ? number(both, "$", absent)
                         : number(json, name, absent);
-        if (port < 0 || port > 65535) {
-            throw new IllegalArgumentException(name + " must be 0 to 65535");
+        if (port != (int) port) {
+            throw new IllegalArgumentException(name + " is too large");
         }
         return (int) port;
     }
@@ -170,7 +227,9 @@ public final class RegistrationReader {
 
     private static JsonObject object(JsonObject json, String name) {
         JsonElement value = json.get(name);
-        if (value == null || value.isJsonNull()) {
+        if (value == null
+                || value.isJsonNull()
+                || value.isJsonPrimitive() && value.getAsString().isBlank()) {
             return new JsonObject();
         }
         if (!value.isJsonObject()) {

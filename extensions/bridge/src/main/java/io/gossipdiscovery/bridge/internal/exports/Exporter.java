@@ -1,5 +1,6 @@
 package io.gossipdiscovery.bridge.internal.exports;
 
+import io.gossipdiscovery.bridge.internal.access.TlsFiles;
 import io.gossipdiscovery.bridge.internal.http.Handler;
 import io.gossipdiscovery.bridge.internal.http.Refusal;
 import io.gossipdiscovery.bridge.internal.http.Request;
@@ -105,12 +106,24 @@ public final class Exporter implements Handler {
         if (!request.method().equals("POST")) {
             throw new Refusal(405, "This port serves only GET and POST.");
         }
-        return poll(request.body());
+        Open open = open(request.body());
+        String site = open.peer.keys.link().site();
+        if (context.config().tls().isPresent()
+                && !TlsFiles.peerHasName(request.connection(), site)) {
+            context.counters().add(Count.REQUESTS_DENIED);
+            throw PollFailure.OTHER_CERTIFICATE.refusal();
+        }
+        CompletableFuture<Response> answer = poll(open);
+        request.identifyParty("link-" + site);
+        return answer;
     }
 
     /** Answers an encrypted poll, at once or when there is news. Throws a {@link Refusal}. */
     public CompletableFuture<Response> poll(byte[] message) {
-        Open open = open(message);
+        return poll(open(message));
+    }
+
+    private CompletableFuture<Response> poll(Open open) {
         admit(open);
         answer(open, !open.poll.mayWait());
         if (!open.answer.isDone()) {

@@ -1,13 +1,17 @@
 package io.gossipdiscovery.bridge.internal.http;
 
-import io.gossipdiscovery.bridge.internal.access.ServicePatterns;
+import io.gossipdiscovery.bridge.internal.access.Party;
 import io.gossipdiscovery.bridge.internal.access.Tokens;
+import io.gossipdiscovery.bridge.internal.runtime.RateLimit;
+import io.gossipdiscovery.spi.LruMap;
 import io.netty.util.NetUtil;
 
 import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.List;
+import java.util.Map;
 
 /** Decides whether a port accepts a request. */
 public final class AccessCheck {
@@ -23,6 +27,12 @@ public final class AccessCheck {
     private final @Nullable Tokens tokens;
     private final boolean checksHost;
 
+    /** An address may send 20 wrong tokens at once, and then one a second. */
+    private final RateLimit guesses = new RateLimit(1, 20);
+
+    /** The latest pairs of an address and a party whose weak token has come from there. */
+    private final Map<List<String>, Boolean> knownClients = new LruMap<>(4096);
+
     private AccessCheck(@Nullable Tokens tokens, boolean checksHost) {
         this.tokens = tokens;
         this.checksHost = checksHost;
@@ -33,10 +43,13 @@ public final class AccessCheck {
     }
 
     /**
-     * Returns the services that the client may register. Throws a {@link Refusal} unless it may
-     * read.
+     * Returns the party that has sent a request, or {@link Party#STRANGER} if the request needs
+     * none. Throws a {@link Refusal} unless the client may read. Call it on the event loop.
      */
-    public ServicePatterns admit(Request request) {
+    public Party admit(Request request, long nowNanos) {
+        if (request.isHealthCheck()) {
+            return Party.STRANGER;
+        }
         // Browsers send this header with every request that is not GET or HEAD.
         if (request.head().headers().contains("Origin")) {
             throw new Refusal(
@@ -48,21 +61,45 @@ public final class AccessCheck {
                     403,
                     "Call this port as localhost or by its IP address, or give the bridge a token file.");
         }
+        String address = Request.addressOf(request.connection());
         if (tokens == null) {
-            return ServicePatterns.ALL;
+            return this == KEY_IN_BODY ? Party.STRANGER : Party.unrestricted(address);
         }
-        ServicePatterns rights = tokens.find(token(request));
-        if (rights == null) {
+        String token = token(request);
+        Party party = tokens.find(token);
+        if (!token.isEmpty() && (party == null || Tokens.isWeak(token))) {
+            limitGuesses(address, party, nowNanos);
+        }
+        if (party == null) {
             throw new Refusal(
                     401,
                     "Send a token of the bridge's token file: as the password in the URL, as X-Consul-Token or as Bearer.");
         }
-        return rights;
+        return party;
     }
 
-    /** Returns whether the client is known to be no stranger before the handler has run. */
-    boolean knowsClient() {
-        return this != KEY_IN_BODY;
+    /**
+     * After many wrong tokens, an address no longer learns whether a weak one is right. A token
+     * that has already worked from there keeps working, because a proxy gives many clients one
+     * address.
+     */
+    private void limitGuesses(String address, @Nullable Party party, long nowNanos) {
+        boolean isKnown = party != null && knownClients.containsKey(List.of(address, party.name()));
+        if (!isKnown && guesses.isExceeded(address, nowNanos)) {
+            throw new Refusal(429, "This address has sent too many wrong tokens. Try again later.");
+        }
+        if (party == null) {
+            guesses.spend(address, 1, nowNanos);
+        } else {
+            knownClients.put(List.of(address, party.name()), true);
+        }
+    }
+
+    /** Returns whether some client could register an instance that has all of these names. */
+    public boolean mayAnyoneRegister(List<String> names) {
+        return tokens == null
+                || tokens.parties().stream()
+                        .anyMatch(it -> names.stream().allMatch(it.mayRegister()::matches));
     }
 
     private static boolean isLocalName(String hostAndPort) {

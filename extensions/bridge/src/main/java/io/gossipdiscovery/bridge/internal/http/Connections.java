@@ -2,24 +2,26 @@ package io.gossipdiscovery.bridge.internal.http;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 
+import io.gossipdiscovery.bridge.internal.runtime.FairLimit;
+
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
-import java.util.Map;
-import java.util.Set;
 
 /**
- * Limits the connections of all HTTP ports of a bridge, and their memory. At a limit, the oldest
- * connection of that kind is closed, so a stranger gains nothing by holding connections. Used on
- * the event loop.
+ * Shares the connections, the memory and the time of a server among its parties. At a limit, the
+ * party that uses most of it loses its oldest connection. Used on the event loop.
  */
 public final class Connections {
+
+    /** The heap that an ordinary connection needs. One that needs more counts as several. */
+    static final int CONNECTION_BYTES = 6 * 1024;
+
     /**
      * The limits.
      *
      * @param connections open connections
-     * @param unfinished connections whose request has begun to arrive
+     * @param strangers connections whose client is not identified, including those in a TLS
+     *     handshake
      * @param unsentBytes bytes of answers that clients have not read. One answer may exceed it
      * @param requestTime time for a request to arrive, also from the start of a connection
      * @param answerTime time for a client to read an answer
@@ -27,14 +29,15 @@ public final class Connections {
      */
     public record Limits(
             int connections,
-            int unfinished,
+            int strangers,
             long unsentBytes,
             Duration requestTime,
             Duration answerTime,
             Duration idleTime) {
 
         /**
-         * Allows 10,000 connections, but leaves half of the file descriptors to the application.
+         * Allows 10,000 connections, as long as they need at most a quarter of the heap and half of
+         * the file descriptors.
          */
         public static Limits standard() {
             long files =
@@ -42,10 +45,11 @@ public final class Connections {
                                     instanceof UnixOperatingSystemMXBean unix
                             ? unix.getMaxFileDescriptorCount()
                             : -1;
-            int connections = (int) (files > 0 ? Math.min(10_000, files / 2) : 10_000);
+            long byHeap = Math.min(10_000, Runtime.getRuntime().maxMemory() / 4 / CONNECTION_BYTES);
+            int connections = (int) (files > 0 ? Math.min(byHeap, files / 2) : byHeap);
             return new Limits(
                     connections,
-                    256,
+                    Math.min(512, connections / 4),
                     16 << 20,
                     Duration.ofSeconds(10),
                     Duration.ofSeconds(30),
@@ -54,68 +58,21 @@ public final class Connections {
     }
 
     final Limits limits;
-
-    /** Connections without an admitted request, oldest first. */
-    private final Set<HttpConnection> strangers = new LinkedHashSet<>();
-
-    /** The other connections. The one with the oldest request is first. */
-    private final Set<HttpConnection> admitted = new LinkedHashSet<>();
-
-    private final Set<HttpConnection> unfinished = new LinkedHashSet<>();
-    private final Map<HttpConnection, Integer> unsent = new LinkedHashMap<>();
-    private long unsentBytes;
+    final FairLimit<HttpConnection> open;
+    final FairLimit<HttpConnection> strangers;
+    final FairLimit<HttpConnection> unsentBytes;
+    final FairQueue work = new FairQueue(System::nanoTime);
 
     public Connections(Limits limits) {
         this.limits = limits;
-    }
-
-    void opened(HttpConnection connection) {
-        if (strangers.size() + admitted.size() >= limits.connections) {
-            dropFirst(strangers.isEmpty() ? admitted : strangers);
-        }
-        strangers.add(connection);
-    }
-
-    void admitted(HttpConnection connection) {
-        if (strangers.remove(connection) || admitted.remove(connection)) {
-            admitted.add(connection);
-        }
-    }
-
-    void requestBegan(HttpConnection connection) {
-        unfinished.add(connection);
-        if (unfinished.size() > limits.unfinished) {
-            dropFirst(unfinished);
-        }
-    }
-
-    void requestEnded(HttpConnection connection) {
-        unfinished.remove(connection);
-    }
-
-    void answerWaits(HttpConnection connection, int bytes) {
-        unsent.put(connection, bytes);
-        unsentBytes += bytes;
-        while (unsentBytes > limits.unsentBytes && unsent.size() > 1) {
-            dropFirst(unsent.keySet());
-        }
-    }
-
-    void answerSent(HttpConnection connection) {
-        Integer bytes = unsent.remove(connection);
-        unsentBytes -= bytes == null ? 0 : bytes;
+        open = new FairLimit<>(limits.connections, HttpConnection::drop);
+        strangers = new FairLimit<>(limits.strangers, HttpConnection::drop);
+        unsentBytes = new FairLimit<>(limits.unsentBytes, HttpConnection::drop);
     }
 
     void closed(HttpConnection connection) {
+        open.remove(connection);
         strangers.remove(connection);
-        admitted.remove(connection);
-        requestEnded(connection);
-        answerSent(connection);
-    }
-
-    private void dropFirst(Set<HttpConnection> connections) {
-        HttpConnection first = connections.iterator().next();
-        closed(first);
-        first.drop();
+        unsentBytes.remove(connection);
     }
 }

@@ -12,4 +12,10 @@ public interface Handler {
      * @throws Refusal to answer with an error
      */
     CompletableFuture<Response> handle(Request request);
+
+    /**
+     * Learns of a request that the server has refused, such as one with a wrong token or too large
+     * a body.
+     */
+    default void refused(Request request, Refusal refusal) {}
 }

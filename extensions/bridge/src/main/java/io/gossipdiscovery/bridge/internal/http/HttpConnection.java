@@ -1,9 +1,12 @@
 package io.gossipdiscovery.bridge.internal.http;
 
-import io.gossipdiscovery.bridge.internal.access.ServicePatterns;
+import io.gossipdiscovery.bridge.internal.access.Party;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters.Count;
+import io.gossipdiscovery.bridge.internal.runtime.Guarded;
+import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.spi.BackgroundLog;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -23,6 +26,8 @@ import io.netty.handler.codec.http.HttpServerExpectContinueHandler;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCountUtil;
 
 import org.jspecify.annotations.Nullable;
@@ -31,6 +36,8 @@ import org.slf4j.Logger;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Future;
@@ -46,6 +53,18 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
     static final int MAX_BODY_BYTES = 64 * 1024;
 
     private static final Logger log = BackgroundLog.getLogger(HttpConnection.class);
+
+    /**
+     * The estimated heap of a TLS session, and of each byte and line of a request that is being
+     * read.
+     */
+    private static final int TLS_BYTES = 2 * Connections.CONNECTION_BYTES;
+
+    private static final int HEAP_PER_BYTE = 3;
+    private static final int HEAP_PER_LINE = 150;
+
+    /** The decoder keeps the buffer of its longest line, which has at most this size. */
+    private static final int MAX_KEPT_BYTES = 16 * 1024;
 
     private enum State {
         IDLE,
@@ -66,6 +85,19 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
     private @Nullable Future<?> timeout;
     private @Nullable Future<Response> answer;
 
+    /**
+     * The name of the party that has sent the latest request, or null while the client is a
+     * stranger.
+     */
+    private @Nullable String party;
+
+    /** Remove the tasks of this connection that still wait in the queue. */
+    private final Map<Runnable, Subscription> queued = new HashMap<>();
+
+    private int requestBytes;
+    private int requestLines;
+    private int keptBytes;
+
     public HttpConnection(
             Channel channel,
             Handler handler,
@@ -79,7 +111,15 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
         this.counters = counters;
     }
 
-    /** Begins to serve the channel. Add TLS before. */
+    /**
+     * Begins to serve the channel with TLS. The handshake waits for its turn, as a request does.
+     */
+    public void start(SslContext tls) {
+        channel.pipeline().addLast(tls.newHandler(channel.alloc(), this::enqueue));
+        start();
+    }
+
+    /** Begins to serve the channel. */
     public void start() {
         channel.pipeline()
                 .addLast(
@@ -87,9 +127,48 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
                         new HttpServerCodec(),
                         new HttpServerExpectContinueHandler(),
                         this);
-        connections.opened(this);
         closeAfter(connections.limits.requestTime());
         channel.closeFuture().addListener(closed -> closed());
+        attributeTo(null);
+    }
+
+    /**
+     * Returns the name under which this connection counts. The strangers of one address count
+     * together.
+     */
+    private String account() {
+        return party != null ? party : "stranger " + Request.addressOf(channel);
+    }
+
+    /** Counts this connection for a party, as the one that it has used most recently. */
+    private void attributeTo(@Nullable String name) {
+        party = name;
+        connections.closed(this);
+        if (name == null) {
+            connections.strangers.put(account(), this, 1);
+        }
+        countMemory();
+    }
+
+    private void countMemory() {
+        int bytes =
+                Math.max(keptBytes, HEAP_PER_BYTE * requestBytes + HEAP_PER_LINE * requestLines);
+        bytes += channel.pipeline().get(SslHandler.class) == null ? 0 : TLS_BYTES;
+        if (channel.isOpen()) {
+            connections.open.put(account(), this, 1 + bytes / Connections.CONNECTION_BYTES);
+        }
+    }
+
+    /** Runs a task when it is the party's turn, unless the connection has closed by then. */
+    private void enqueue(Runnable task) {
+        Runnable turn =
+                () -> {
+                    queued.remove(task);
+                    task.run();
+                };
+        if (channel.isOpen()) {
+            queued.put(task, connections.work.submit(account(), turn, channel.eventLoop()));
+        }
     }
 
     /** Starts the time and the limit of a request with its first byte. */
@@ -103,14 +182,21 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
                 ReferenceCountUtil.release(bytes);
                 return;
             }
+            ByteBuf buffer = (ByteBuf) bytes;
+            requestBytes += buffer.readableBytes();
+            buffer.forEachByte(
+                    it -> {
+                        requestLines += it == '\n' ? 1 : 0;
+                        return true;
+                    });
             context.fireChannelRead(bytes);
+            countMemory();
         }
     }
 
     private void beginRequest() {
         state = State.READING;
         closeAfter(connections.limits.requestTime());
-        connections.requestBegan(this);
     }
 
     @Override
@@ -125,7 +211,10 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
             read(part);
         } catch (Refusal refusal) {
             state = State.CLOSING; // the rest of the request may still arrive
-            connections.requestEnded(this);
+
+            if (request != null) {
+                handler.refused(request, refusal);
+            }
             send(refusal.response(), false);
         }
     }
@@ -151,38 +240,47 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
             request = null;
             body = new ByteArrayOutputStream(0);
             state = State.ANSWERING;
-            connections.requestEnded(this);
+
             answer(complete, bytes);
         }
     }
 
     private void answer(Request complete, byte[] bytes) {
         boolean isKept = HttpUtil.isKeepAlive(complete.head());
+        cancelTimeout(); // a handler limits its own waits
+        try {
+            Party client = gate.admit(complete, System.nanoTime());
+            if (client != Party.STRANGER) {
+                attributeTo(client.name());
+            }
+            enqueue(() -> handle(complete.with(bytes, client, this::enqueue), isKept));
+        } catch (Refusal refusal) {
+            attributeTo(null);
+            handler.refused(complete, refusal);
+            enqueue(() -> send(refusal.response(), isKept));
+        }
+    }
+
+    private void handle(Request admitted, boolean isKept) {
         CompletableFuture<Response> response;
         try {
-            ServicePatterns rights = gate.admit(complete);
-            if (gate.knowsClient()) {
-                connections.admitted(this);
-            }
-            cancelTimeout(); // a handler limits its own waits
-            response = handler.handle(complete.with(bytes, rights));
-            if (!gate.knowsClient() && complete.method().equals("POST")) {
-                connections.admitted(this);
-            }
+            response = handler.handle(admitted);
+            admitted.identifiedParty().ifPresent(this::attributeTo);
         } catch (RuntimeException e) {
             response = CompletableFuture.failedFuture(e);
         }
         answer = response;
-        response.whenCompleteAsync(
+        response.whenComplete(
                 (result, error) -> {
                     if (channel.isActive()) {
-                        send(error == null ? result : failure(error), isKept);
+                        Guarded.task(() -> send(error == null ? result : failure(error), isKept))
+                                .run();
                     }
-                },
-                channel.eventLoop());
+                });
     }
 
     private Response failure(Throwable error) {
+        Guarded.reportIfFatal(error);
         Throwable cause = error instanceof CompletionException ? error.getCause() : error;
         if (cause instanceof Refusal refusal) {
             return refusal.response();
@@ -213,16 +311,20 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
         ChannelFuture written = channel.writeAndFlush(message);
         if (!written.isDone()) {
             closeAfter(connections.limits.answerTime());
-            connections.answerWaits(this, response.body().length);
+            connections.unsentBytes.put(account(), this, response.body().length);
         }
         written.addListener(done -> sent(done.isSuccess() && !isLast));
     }
 
     private void sent(boolean isKept) {
-        connections.answerSent(this);
+        connections.unsentBytes.remove(this);
         if (isKept && state == State.ANSWERING) {
             state = State.IDLE;
             closeAfter(connections.limits.idleTime());
+            keptBytes = Math.max(keptBytes, Math.min(MAX_KEPT_BYTES, 2 * requestBytes));
+            requestBytes = 0;
+            requestLines = 0;
+            countMemory();
         } else {
             channel.close();
         }
@@ -232,6 +334,8 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
         counters.add(Count.HTTP_REQUESTS);
         if (status == 401 || status == 403) {
             counters.add(Count.HTTP_DENIED);
+        } else if (status == 429) {
+            counters.add(Count.HTTP_THROTTLED);
         } else if (status >= 400 && status < 500 && status != 404 || status == 501) {
             counters.add(Count.HTTP_INVALID);
         }
@@ -253,13 +357,16 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
     void drop() {
         state = State.CLOSING;
         counters.add(Count.HTTP_DROPPED);
-        channel.close();
+        // Bypasses TLS, whose orderly end would hold the memory until the client has read it.
+        ChannelHandlerContext first = channel.pipeline().firstContext();
+        (first == null ? channel : first).close();
     }
 
     private void closed() {
         state = State.CLOSING;
         cancelTimeout();
         connections.closed(this);
+        queued.values().forEach(Subscription::close);
         if (answer != null) {
             answer.cancel(false);
         }
@@ -267,6 +374,7 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        Guarded.reportIfFatal(cause);
         if (!(cause instanceof IOException)) { // such as bytes that are not TLS
             counters.add(Count.HTTP_INVALID);
         }

@@ -1,23 +1,31 @@
 package io.gossipdiscovery.bridge.internal.http;
 
-import io.gossipdiscovery.bridge.internal.access.ServicePatterns;
+import io.gossipdiscovery.bridge.internal.access.Party;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.QueryStringDecoder;
+import io.netty.util.AttributeKey;
+import io.netty.util.NetUtil;
 
 import org.jspecify.annotations.Nullable;
 
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.regex.Pattern;
 
 /**
  * A complete request.
  *
  * @param path the decoded segments of the path, without empty ones
  * @param query the decoded parameters. Never log them: they may have a token
- * @param mayRegister the services that the client may register and change
+ * @param party the client and its rights
+ * @param executor runs further work for this request on the event loop, within the party's share of
+ *     its time
  * @param connection stays open after the answer, if the client keeps it
  */
 public record Request(
@@ -25,8 +33,18 @@ public record Request(
         List<String> path,
         Map<String, List<String>> query,
         byte[] body,
-        ServicePatterns mayRegister,
+        Party party,
+        Executor executor,
         Channel connection) {
+
+    private static final AttributeKey<String> IDENTIFIED =
+            AttributeKey.valueOf(Request.class, "party");
+
+    private static final Pattern HEALTH_PATH =
+            Pattern.compile("(actuator/)?health(/liveness|/readiness)?");
+
+    /** Maximum number of segments in a path. A request with more is refused. */
+    private static final int MAX_SEGMENTS = 32;
 
     /** Maximum number of parameters. A request with more is refused. */
     private static final int MAX_PARAMETERS = 128;
@@ -48,15 +66,48 @@ public record Request(
             if (uri.parameters().values().stream().mapToInt(List::size).sum() > MAX_PARAMETERS) {
                 throw new Refusal(400, "The URL has more than " + MAX_PARAMETERS + " parameters.");
             }
+            if (path.size() > MAX_SEGMENTS) {
+                throw new Refusal(400, "The path has more than " + MAX_SEGMENTS + " segments.");
+            }
             return new Request(
-                    head, path, uri.parameters(), new byte[0], ServicePatterns.NONE, connection);
+                    head,
+                    path,
+                    uri.parameters(),
+                    new byte[0],
+                    Party.STRANGER,
+                    Runnable::run,
+                    connection);
         } catch (IllegalArgumentException e) {
             throw new Refusal(400, "The URL has a % without two hexadecimal digits.");
         }
     }
 
-    public Request with(byte[] body, ServicePatterns mayRegister) {
-        return new Request(head, path, query, body, mayRegister, connection);
+    public Request with(byte[] body, Party party, Executor executor) {
+        return new Request(head, path, query, body, party, executor, connection);
+    }
+
+    /** Returns the IP address of a connection's client. */
+    static String addressOf(Channel connection) {
+        return connection.remoteAddress() instanceof InetSocketAddress it
+                ? NetUtil.toAddressString(it.getAddress())
+                : "local";
+    }
+
+    /** Lets a handler that authenticates the body tell the server whose connection this is. */
+    public void identifyParty(String name) {
+        connection.attr(IDENTIFIED).set(name);
+    }
+
+    Optional<String> identifiedParty() {
+        return Optional.ofNullable(connection.attr(IDENTIFIED).getAndSet(null));
+    }
+
+    /**
+     * Returns whether this is a request with which load balancers and Kubernetes check a Eureka
+     * server.
+     */
+    public boolean isHealthCheck() {
+        return HEALTH_PATH.matcher(String.join("/", path)).matches();
     }
 
     /** Returns the method. For HEAD it is GET, because the server leaves out the body. */

@@ -6,6 +6,7 @@ import io.gossipdiscovery.bridge.internal.link.LinkContext;
 import io.gossipdiscovery.bridge.internal.link.LinkKeys;
 import io.gossipdiscovery.bridge.internal.link.PollFailure;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings.LinkSettings;
+import io.gossipdiscovery.bridge.internal.runtime.Guarded;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.model.SiteLink.State;
 import io.gossipdiscovery.spi.BackgroundLog;
@@ -136,7 +137,25 @@ public final class Link {
     }
 
     private void publish(LinkState current) {
-        report(current.state(), current.roundTrip(), current.problem());
+        report(
+                current.state(),
+                current.roundTrip(),
+                current.problem().isEmpty() || !isAloneOnLoopback()
+                        ? current.problem()
+                        : "this link node gossips only on loopback, and has found no node of its own site");
+    }
+
+    /**
+     * If both sites are set up in this way, each would otherwise report that the other one is cut
+     * off.
+     */
+    private boolean isAloneOnLoopback() {
+        return context.node().self().address().isLoopback()
+                && context.node().members().size() == 1
+                && context.config()
+                        .listen()
+                        .filter(it -> !it.getAddress().isLoopbackAddress())
+                        .isPresent();
     }
 
     private void report(State next, Duration roundTrip, String problem) {
@@ -197,6 +216,7 @@ public final class Link {
         } catch (IllegalStateException e) {
             log.debug("The link to {} has no running node", config.site(), e);
         } catch (RuntimeException | OutOfMemoryError e) {
+            Guarded.reportIfFatal(e);
             if (!hasFailed) {
                 log.error("The link to {} has failed, and tries again", config.site(), e);
             }

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.bridge.internal.imports;
 
+import io.gossipdiscovery.bridge.internal.access.TlsFiles;
 import io.gossipdiscovery.bridge.internal.link.Answer;
 import io.gossipdiscovery.bridge.internal.link.LinkNetwork;
 import io.gossipdiscovery.bridge.internal.link.LinkNetwork.Listener;
@@ -55,6 +56,10 @@ final class LinkConnection extends SimpleChannelInboundHandler<HttpObject>
     private final Target target;
     private final EventLoop loop;
     private final @Nullable SslContext tls;
+
+    /** The name that the server's certificate must have, or null if that is the host of the URL. */
+    private final @Nullable String site;
+
     private @Nullable Channel channel;
     private boolean isReady;
 
@@ -66,7 +71,8 @@ final class LinkConnection extends SimpleChannelInboundHandler<HttpObject>
     private long headNanos;
     private long progressNanos;
 
-    LinkConnection(Target target, EventLoop loop, @Nullable SslContext tls) {
+    LinkConnection(Target target, EventLoop loop, @Nullable SslContext tls, @Nullable String site) {
+        this.site = site;
         this.target = target;
         this.loop = loop;
         this.tls = tls;
@@ -127,7 +133,8 @@ final class LinkConnection extends SimpleChannelInboundHandler<HttpObject>
                 tls.newHandler(
                         created.alloc(), Target.hostOf(target.url()), target.address().getPort());
         SSLParameters parameters = handler.engine().getSSLParameters();
-        parameters.setEndpointIdentificationAlgorithm("HTTPS"); // Netty 4.1 leaves it off
+        // The default differs between Netty 4.1 and 4.2.
+        parameters.setEndpointIdentificationAlgorithm(site == null ? "HTTPS" : "");
         handler.engine().setSSLParameters(parameters);
         return handler;
     }
@@ -148,7 +155,11 @@ final class LinkConnection extends SimpleChannelInboundHandler<HttpObject>
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof SslHandshakeCompletionEvent handshake) {
-            if (handshake.isSuccess()) {
+            if (handshake.isSuccess()
+                    && site != null
+                    && !TlsFiles.peerHasName(context.channel(), site)) {
+                fail(PollFailure.WRONG_SERVER);
+            } else if (handshake.isSuccess()) {
                 write();
             } else {
                 fail(

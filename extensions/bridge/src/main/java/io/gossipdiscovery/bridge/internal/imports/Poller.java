@@ -158,7 +158,7 @@ final class Poller {
             after(Math.min(wait, RETRY_MILLIS), this::pollNextAddress);
         } else {
             triedMillis.put(target, now);
-            poll(context.network().connection(target), false);
+            poll(context.network().connection(keys.link().site(), target), false);
         }
     }
 
@@ -176,7 +176,7 @@ final class Poller {
             poll(connection, mayWait);
         } else {
             connection.close();
-            poll(context.network().connection(connection.target()), mayWait);
+            poll(context.network().connection(keys.link().site(), connection.target()), mayWait);
         }
     }
 

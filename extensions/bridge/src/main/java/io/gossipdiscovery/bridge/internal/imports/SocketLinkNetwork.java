@@ -1,5 +1,6 @@
 package io.gossipdiscovery.bridge.internal.imports;
 
+import io.gossipdiscovery.bridge.internal.access.TlsFiles;
 import io.gossipdiscovery.bridge.internal.link.LinkNetwork;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings;
 import io.gossipdiscovery.model.Instance;
@@ -31,11 +32,16 @@ public final class SocketLinkNetwork implements LinkNetwork, AutoCloseable {
     private static final int THREADS = 4;
 
     private final EventLoop loop;
+
+    /** The context that trusts what the JVM trusts. It is used without mutual TLS. */
     private final @Nullable SslContext tls;
+
+    private final @Nullable TlsFiles mutualTls;
     private final ExecutorService lookUps = threads("gossip-links-names");
     private final ExecutorService probes = threads("gossip-links-probes");
 
-    public SocketLinkNetwork(EventLoop loop, SiteSettings settings) {
+    public SocketLinkNetwork(EventLoop loop, SiteSettings settings, @Nullable TlsFiles mutualTls) {
+        this.mutualTls = mutualTls;
         this.loop = loop;
         boolean needsTls =
                 settings.links().stream()
@@ -105,8 +111,10 @@ public final class SocketLinkNetwork implements LinkNetwork, AutoCloseable {
     }
 
     @Override
-    public Connection connection(Target target) {
-        return new LinkConnection(target, loop, tls);
+    public Connection connection(String site, Target target) {
+        return mutualTls == null
+                ? new LinkConnection(target, loop, tls, null)
+                : new LinkConnection(target, loop, mutualTls.client(), site);
     }
 
     @Override

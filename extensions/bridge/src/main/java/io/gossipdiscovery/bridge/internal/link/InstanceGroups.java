@@ -26,7 +26,7 @@ public final class InstanceGroups {
     public static final int MAX_BYTES = 512 * 1024;
 
     /** Maximum number of instances in all groups, with the same effect. */
-    public static final int MAX_INSTANCES = Instances.MAX_HELD;
+    public static final int MAX_INSTANCES = 2048;
 
     public static final InstanceGroups EMPTY =
             new InstanceGroups(Collections.nCopies(COUNT, InstanceGroup.EMPTY));

@@ -4,14 +4,10 @@ import io.gossipdiscovery.bridge.BridgeSettingException;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings.LinkSettings;
 import io.gossipdiscovery.config.SecurityConfig;
 import io.gossipdiscovery.spi.BackgroundLog;
+import io.gossipdiscovery.spi.SecretFile;
 
 import org.slf4j.Logger;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -22,11 +18,9 @@ public final class LinkKeys {
     private static final Logger log = BackgroundLog.getLogger(LinkKeys.class);
     private static final int SECRET_BYTES = 32;
 
-    /** Maximum size of a key file. The rest is not read. */
-    private static final int MAX_FILE_BYTES = 4096;
-
     private final String home;
     private final LinkSettings link;
+    private final SecretFile file;
     private volatile Ciphers ciphers;
     private boolean isBroken;
 
@@ -42,6 +36,11 @@ public final class LinkKeys {
     public LinkKeys(String home, LinkSettings link) {
         this.home = home;
         this.link = link;
+        file =
+                new SecretFile(
+                        link.keyFile().toString(),
+                        "{key-file} of the link to " + link.site(),
+                        BridgeSettingException::new);
         ciphers = derive(read());
     }
 
@@ -50,21 +49,25 @@ public final class LinkKeys {
      * third site.
      */
     public static List<LinkKeys> readAll(SiteSettings config, SecurityConfig cluster) {
-        List<byte[]> clusterKeys = clusterKeys(cluster);
+
         List<LinkKeys> all = new ArrayList<>();
         for (LinkSettings link : config.links()) {
             LinkKeys keys = new LinkKeys(config.name(), link);
-            if (keys.hasAnyOf(clusterKeys)) {
-                throw shared(link, "this cluster");
-            }
-            for (LinkKeys other : all) {
-                if (keys.hasAnyOf(other.ciphers().secrets())) {
-                    throw shared(link, "the link to " + other.link().site());
-                }
-            }
+            keys.requireUnshared(keys.ciphers.secrets, cluster, all);
             all.add(keys);
         }
         return List.copyOf(all);
+    }
+
+    private void requireUnshared(List<byte[]> secrets, SecurityConfig cluster, List<LinkKeys> all) {
+        if (overlap(secrets, clusterKeys(cluster))) {
+            throw shared(link, "this cluster");
+        }
+        for (LinkKeys other : all) {
+            if (other != this && overlap(secrets, other.ciphers.secrets)) {
+                throw shared(link, "the link to " + other.link.site());
+            }
+        }
     }
 
     private static BridgeSettingException shared(LinkSettings link, String owner) {
@@ -78,8 +81,14 @@ public final class LinkKeys {
             return decode(
                     cluster.keyFile().isBlank()
                             ? cluster.keys()
-                            : lines(Path.of(cluster.keyFile())));
-        } catch (IOException e) {
+                            : new SecretFile(
+                                            cluster.keyFile(),
+                                            "the key file",
+                                            IllegalArgumentException::new)
+                                    .read()
+                                    .lines()
+                                    .toList());
+        } catch (IllegalArgumentException e) {
             return List.of(); // the node warns of that file itself
         }
     }
@@ -92,17 +101,20 @@ public final class LinkKeys {
         return ciphers;
     }
 
-    /** Returns whether one of these secrets is a key of this link. */
-    private boolean hasAnyOf(List<byte[]> others) {
-        return ciphers.secrets.stream()
+    private static boolean overlap(List<byte[]> secrets, List<byte[]> others) {
+        return secrets.stream()
                 .anyMatch(mine -> others.stream().anyMatch(it -> Arrays.equals(it, mine)));
     }
 
-    /** Reads the file again. If it is wrong, keeps the old keys and warns once. Blocks. */
-    public void reload() {
+    /**
+     * Reads the file again. If it is wrong, or has a key of the cluster or of another link, keeps
+     * the old keys and warns once. Blocks.
+     */
+    public void reload(SecurityConfig cluster, List<LinkKeys> all) {
         try {
             List<byte[]> secrets = read();
             if (!Arrays.deepEquals(secrets.toArray(), ciphers.secrets.toArray())) {
+                requireUnshared(secrets, cluster, all);
                 ciphers = derive(secrets);
                 log.info(
                         "The link to {} has read {} key(s). It encrypts with the first, and accepts all",
@@ -128,15 +140,7 @@ public final class LinkKeys {
     }
 
     private List<byte[]> read() {
-        List<byte[]> secrets;
-        try {
-            secrets = decode(lines(link.keyFile()));
-        } catch (IOException e) {
-            // Leaves out the name of the file, which may be a key by mistake.
-            throw new BridgeSettingException(
-                    "Cannot read {key-file} of the link to %s (%s). Create it, or correct its name."
-                            .formatted(link.site(), e.getClass().getSimpleName()));
-        }
+        List<byte[]> secrets = decode(file.readPrivate().lines().toList());
         if (secrets.isEmpty() || secrets.stream().anyMatch(it -> it.length != SECRET_BYTES)) {
             throw new BridgeSettingException(
                     "{key-file} of the link to %s must have 32 random bytes in base64 on each line. This command creates a key: openssl rand -base64 32"
@@ -145,16 +149,8 @@ public final class LinkKeys {
         return secrets;
     }
 
-    public static List<String> lines(Path file) throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
-            return new String(in.readNBytes(MAX_FILE_BYTES), StandardCharsets.UTF_8)
-                    .lines()
-                    .toList();
-        }
-    }
-
     /** Skips blank lines. A line that is no base64 gives no bytes. */
-    public static List<byte[]> decode(List<String> lines) {
+    private static List<byte[]> decode(List<String> lines) {
         return lines.stream().filter(it -> !it.isBlank()).map(LinkKeys::decode).toList();
     }
 

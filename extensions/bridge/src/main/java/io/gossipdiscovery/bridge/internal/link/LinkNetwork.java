@@ -22,7 +22,7 @@ public interface LinkNetwork {
     void probe(Instance instance, Consumer<TcpProbe.Result> listener);
 
     /** Returns a connection that opens with its first request. */
-    Connection connection(Target target);
+    Connection connection(String site, Target target);
 
     /** One of the addresses behind the URL of a link. */
     record Target(URI url, InetSocketAddress address) {

@@ -14,6 +14,10 @@ public enum PollFailure {
             "This key is for other sites.",
             "%s has no link to %s with this key. Compare the names of the sites"),
     OTHER_KEY(403, "This key is unknown.", "%s uses another key, or has no link to %s"),
+    OTHER_CERTIFICATE(
+            403,
+            "This certificate is not that of the site.",
+            "%s demands a client certificate with the DNS name %s"),
     OTHER_VERSION(
             400, "This version is unknown.", "%s uses another version of the link's protocol"),
     NOT_READY(
@@ -23,6 +27,7 @@ public enum PollFailure {
     DAMAGED(400, "This poll is not valid.", "messages to or from %s are damaged"),
     REPLAYED(409, "This poll is a repetition.", "messages to or from %s are repeated on their way"),
     DISAGREES("the answers of %s do not match their hash"),
+    WRONG_SERVER("the certificate at the URL of %s lacks that site's name as a DNS name"),
     TLS("TLS with %s fails. Check the URL and the certificate"),
     UNAVAILABLE("the proxy in front of %s reaches no link node (502, 503 or 504)"),
     NO_LINK_PORT("the URL of %s leads to no link port"),

@@ -26,6 +26,7 @@ import java.util.stream.Stream;
  * @param listen the port that other sites poll. Exports need it
  * @param address the pattern of an {@link Ingress} that is exported in place of the instances
  * @param weightFile the file of the {@link SiteWeight}
+ * @param tls the files for mutual TLS, which then applies to all links
  * @param links in the order of failover
  */
 public record SiteSettings(
@@ -33,9 +34,17 @@ public record SiteSettings(
         Optional<InetSocketAddress> listen,
         Optional<String> address,
         Optional<Path> weightFile,
+        Optional<Tls> tls,
         List<LinkSettings> links) {
     public static final List<String> SITE_NAMES =
-            List.of("name", "listen", "address", "weight-file");
+            List.of(
+                    "name",
+                    "listen",
+                    "address",
+                    "weight-file",
+                    "tls-certificate",
+                    "tls-key",
+                    "tls-trust");
     public static final List<String> LINK_NAMES =
             List.of("site", "url", "key-file", "export", "import", "fail-over");
 
@@ -65,6 +74,12 @@ public record SiteSettings(
         }
     }
 
+    /**
+     * The PEM files of this site's certificate, of its key, and of the authorities that certify
+     * other sites.
+     */
+    public record Tls(Path certificate, Path key, Path authorities) {}
+
     /** Returns whether any of the settings that {@link #parse} takes has a value. */
     public static boolean isSet(Map<String, String> site, List<Map<String, String>> links) {
         return !links.isEmpty() || !site.values().stream().allMatch(String::isBlank);
@@ -84,9 +99,25 @@ public record SiteSettings(
                         text(site, "listen").map(it -> ServerPorts.parse("listen", it, 7950)),
                         text(site, "address"),
                         text(site, "weight-file").map(Path::of),
+                        tls(site),
                         links.stream().map(SiteSettings::link).toList());
         settings.check();
         return settings;
+    }
+
+    private static Optional<Tls> tls(Map<String, String> site) {
+        List<Path> files =
+                Stream.of("tls-certificate", "tls-key", "tls-trust")
+                        .flatMap(it -> text(site, it).stream())
+                        .map(Path::of)
+                        .toList();
+        if (files.isEmpty()) {
+            return Optional.empty();
+        }
+        require(
+                files.size() == 3,
+                "Mutual TLS needs {tls-certificate}, {tls-key} and {tls-trust}. Set all three, or none.");
+        return Optional.of(new Tls(files.get(0), files.get(1), files.get(2)));
     }
 
     private static LinkSettings link(Map<String, String> values) {
@@ -196,6 +227,11 @@ public record SiteSettings(
             require(
                     link.wanted().isEmpty() || !link.urls.isEmpty(),
                     "The link to %s imports services, but has no {url}. Set it to where the link nodes of %1$s listen.",
+                    link.site);
+            require(
+                    tls.isEmpty()
+                            || link.urls.stream().allMatch(it -> it.getScheme().equals("https")),
+                    "{tls-trust} is set, but {url} of the link to %s has no TLS. Begin it with https://.",
                     link.site);
             requirePlainNames(link, "export", link.exports, sites);
             requirePlainNames(link, "import", link.imports, sites);

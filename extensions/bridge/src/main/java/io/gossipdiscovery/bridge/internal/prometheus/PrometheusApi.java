@@ -41,4 +41,9 @@ public record PrometheusApi(GossipDiscovery node, BooleanSupplier isReady, Handl
         return CompletableFuture.completedFuture(
                 Response.json(new Gson().toJson(PrometheusTargets.of(node))));
     }
+
+    @Override
+    public void refused(Request request, Refusal refusal) {
+        others.refused(request, refusal);
+    }
 }

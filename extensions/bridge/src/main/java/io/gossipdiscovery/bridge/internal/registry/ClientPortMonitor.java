@@ -92,6 +92,8 @@ public final class ClientPortMonitor {
         if (target != null) {
             hurry(target);
         } else if (lease.instance().canBeProbed()) {
+            // Otherwise, a client that keeps replacing its instances could make the queue grow.
+            waiting.removeIf(this::forgetIfUnwanted);
             target = new Target(lease);
             targets.put(lease, target);
             scheduleNext(target);
@@ -165,10 +167,10 @@ public final class ClientPortMonitor {
     private void startWaiting() {
         while (running < MAX_RUNNING && !waiting.isEmpty()) {
             Target target = waiting.removeFirst();
-            if (target.lease.isEnded || !target.lease.instance().canBeProbed()) {
-                unlink(target);
-                targets.remove(target.lease);
-            } else if (connector.probe(target.lease, result -> ended(target, result))) {
+            if (forgetIfUnwanted(target)) {
+                continue;
+            }
+            if (connector.probe(target.lease, result -> ended(target, result))) {
                 running++;
             } else {
                 scheduleNext(target);
@@ -181,5 +183,14 @@ public final class ClientPortMonitor {
         scheduleNext(target);
         registry.probed(target.lease, result, scheduler.nanoTime());
         startWaiting();
+    }
+
+    private boolean forgetIfUnwanted(Target target) {
+        boolean isUnwanted = target.lease.isEnded || !target.lease.instance().canBeProbed();
+        if (isUnwanted) {
+            unlink(target);
+            targets.remove(target.lease);
+        }
+        return isUnwanted;
     }
 }

@@ -9,12 +9,14 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-import io.gossipdiscovery.spi.node.Instances;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** Tells the {@link Registry} what other nodes do. Not thread-safe. */
@@ -23,8 +25,7 @@ public final class ClusterRegistrations {
     private static final int MAX_OVERDUE_PERCENT = 15;
 
     private final ClusterNode node;
-    private @Nullable Catalog counted;
-    private boolean isFull;
+
     private Set<NodeId> otherHolders = Set.of();
 
     ClusterRegistrations(ClusterNode node) {
@@ -39,16 +40,18 @@ public final class ClusterRegistrations {
                 .toList();
     }
 
-    /** Returns whether the clients of all bridges are as many as one bridge could take over. */
-    boolean isFull() {
-        Catalog catalog = node.catalog();
-        if (catalog != counted) {
-            List<CatalogEntry> all = clients(catalog);
-            int bytes = all.stream().mapToInt(it -> Instances.heldBytes(it.instance())).sum();
-            isFull = all.size() >= Instances.MAX_HELD || bytes >= Instances.MAX_HELD_BYTES;
-            counted = catalog;
+    /**
+     * Returns all that a node would hold if it had to take over the clients of the other bridges.
+     */
+    public static Collection<Instance> withClients(ClusterNode node) {
+        Map<Instance.Key, Instance> all = new HashMap<>();
+        for (CatalogEntry entry : clients(node.catalog())) {
+            if (!entry.isOrphan() && !entry.node().equals(node.self())) {
+                all.put(entry.instance().key(), entry.instance());
+            }
         }
-        return isFull;
+        node.held().all().forEach(it -> all.put(it.key(), it));
+        return all.values();
     }
 
     List<CatalogEntry> clients(String service) {

@@ -31,7 +31,20 @@ public enum EurekaField {
     ASG("asg"),
     DATA_CENTER("dc"),
     /** The metadata of the data center, as a JSON object. */
-    DATA_CENTER_METADATA("aws");
+    DATA_CENTER_METADATA("aws"),
+    /** The name of the party that has registered the instance. */
+    OWNER("by"),
+    /** The application's name as the client has sent it, if a service cannot have that name. */
+    ORIGINAL_APP("app"),
+    /** The id as the client has sent it, if an instance cannot have that id. */
+    ORIGINAL_ID("id"),
+    /**
+     * The host name as the client has sent it, if callers with the starter use the IP address
+     * instead.
+     */
+    ORIGINAL_HOST("host"),
+    /** The metadata that only Eureka's clients see, as a JSON object. */
+    PRIVATE_METADATA("meta");
 
     /** The name in the stored text. Bridges of other versions read it, so it must not change. */
     final String key;
@@ -75,7 +88,15 @@ public enum EurekaField {
             case SECURE_HEALTH_URL ->
                     instance.secure() ? health.replaceFirst("^http:", "https:") : "";
             case DATA_CENTER -> "MyOwn";
-            case GROUP, ASG, DATA_CENTER_METADATA -> "";
+            case GROUP,
+                    ASG,
+                    DATA_CENTER_METADATA,
+                    OWNER,
+                    ORIGINAL_APP,
+                    ORIGINAL_ID,
+                    ORIGINAL_HOST,
+                    PRIVATE_METADATA ->
+                    "";
         };
     }
 
@@ -99,6 +120,10 @@ public enum EurekaField {
     boolean allows(String value, Address node) {
         if (this == IP) {
             return Instances.isAllowedHost(value, node);
+        }
+        if (this == ORIGINAL_HOST) {
+            return value.matches("[\\p{L}\\w.-]+")
+                    && Instances.isAllowedUrl("http://" + value, node);
         }
         return !isUrl() || value.isEmpty() || Instances.isAllowedUrl(value, node);
     }

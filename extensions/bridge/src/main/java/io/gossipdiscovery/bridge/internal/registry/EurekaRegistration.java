@@ -5,12 +5,16 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.spi.node.Instances;
 
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -24,7 +28,10 @@ public record EurekaRegistration(Instance instance, Map<EurekaField, String> fie
      * The metadata that marks a held instance as a client of Eureka's API. Its value has the fields
      * that are not usual, such as {@code ip=10.0.0.7 t=1767225600000}.
      */
-    public static final String MARK = "_eureka";
+    public static final String MARK = Instances.EUREKA_METADATA;
+
+    private static final Pattern NEEDS_ESCAPE = Pattern.compile("[% \\p{Cc}]");
+    private static final Pattern ESCAPE = Pattern.compile("%(\\p{XDigit}{2})");
 
     /** Returns whether a client has registered the instance through Eureka's API, in this site. */
     public static boolean isMarked(CatalogEntry entry) {
@@ -39,7 +46,7 @@ public record EurekaRegistration(Instance instance, Map<EurekaField, String> fie
         for (EurekaField field : EurekaField.values()) {
             if (!get(field).equals(field.usual(instance, fields))) {
                 String value = field.shorten(get(field), instance);
-                mark.add(field.key + "=" + value.replace("%", "%25").replace(" ", "%20"));
+                mark.add(field.key + "=" + escape(value));
             }
         }
         Map<String, String> metadata = new HashMap<>(instance.metadata());
@@ -52,13 +59,7 @@ public record EurekaRegistration(Instance instance, Map<EurekaField, String> fie
         Map<String, String> metadata = new HashMap<>(packed.metadata());
         String mark = metadata.remove(MARK);
         Instance instance = mark == null ? packed : packed.withMetadata(metadata);
-        Map<String, String> stored = new HashMap<>();
-        for (String pair : (mark == null ? "" : mark).split(" ")) {
-            String[] parts = pair.split("=", 2);
-            if (parts.length == 2) {
-                stored.put(parts[0], parts[1].replace("%20", " ").replace("%25", "%"));
-            }
-        }
+        Map<String, String> stored = storedFields(packed);
         Map<EurekaField, String> fields = new EnumMap<>(EurekaField.class);
         for (EurekaField field : EurekaField.values()) {
             String value = stored.get(field.key);
@@ -69,6 +70,42 @@ public record EurekaRegistration(Instance instance, Map<EurekaField, String> fie
                             : field.lengthen(value, instance));
         }
         return new EurekaRegistration(instance, fields);
+    }
+
+    private static Map<String, String> storedFields(Instance packed) {
+        Map<String, String> stored = new HashMap<>();
+        for (String pair : packed.metadata().getOrDefault(MARK, "").split(" ")) {
+            String[] parts = pair.split("=", 2);
+            if (parts.length == 2) {
+                stored.put(parts[0], unescape(parts[1]));
+            }
+        }
+        return stored;
+    }
+
+    private static String escape(String value) {
+        return NEEDS_ESCAPE
+                .matcher(value)
+                .replaceAll(it -> "%" + HexFormat.of().toHexDigits((byte) it.group().charAt(0)));
+    }
+
+    private static String unescape(String stored) {
+        return stored.indexOf('%') < 0
+                ? stored
+                : ESCAPE.matcher(stored)
+                        .replaceAll(
+                                it ->
+                                        Matcher.quoteReplacement(
+                                                Character.toString(
+                                                        HexFormat.fromHexDigits(it.group(1)))));
+    }
+
+    /**
+     * Returns the party of a held instance of this site. If no client has registered it, that is
+     * the bridge itself.
+     */
+    static String ownerOf(Instance packed) {
+        return storedFields(packed).getOrDefault(EurekaField.OWNER.key, "bridge");
     }
 
     /**
@@ -92,6 +129,11 @@ public record EurekaRegistration(Instance instance, Map<EurekaField, String> fie
 
     public String get(EurekaField field) {
         return fields.getOrDefault(field, "");
+    }
+
+    /** Returns a field, or another text if the field is empty. */
+    public String getOr(EurekaField field, String fallback) {
+        return get(field).isEmpty() ? fallback : get(field);
     }
 
     /** Returns a field as a number, or 0 if it is none. */
@@ -165,10 +207,22 @@ public record EurekaRegistration(Instance instance, Map<EurekaField, String> fie
     EurekaRegistration after(EurekaRegistration earlier) {
         InstanceStatus override =
                 earlier.override() == InstanceStatus.UNKNOWN ? override() : earlier.override();
-        boolean isRunning =
-                instance.status() == InstanceStatus.UP
-                        || instance.status() == InstanceStatus.OUT_OF_SERVICE;
-        boolean isOverridden = isRunning && override != InstanceStatus.UNKNOWN;
+        boolean isOverridden = isRunning() && override != InstanceStatus.UNKNOWN;
         return withStatus(isOverridden ? override : instance.status(), override);
+    }
+
+    /**
+     * Does the same as {@link #after} for a client's request. As in Eureka, a registration cannot
+     * switch between {@code UP} and {@code OUT_OF_SERVICE}, because that is left to an operator.
+     */
+    EurekaRegistration registeredAfter(EurekaRegistration earlier) {
+        boolean keepsStatus = isRunning() && earlier.isRunning();
+        return (keepsStatus ? withStatus(earlier.instance.status(), override()) : this)
+                .after(earlier);
+    }
+
+    private boolean isRunning() {
+        return instance.status() == InstanceStatus.UP
+                || instance.status() == InstanceStatus.OUT_OF_SERVICE;
     }
 }

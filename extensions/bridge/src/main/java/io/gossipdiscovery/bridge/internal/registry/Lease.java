@@ -10,6 +10,9 @@ public final class Lease {
     /** The shortest lease of a client that may be talking to another server. */
     static final long GRACE_SECONDS = 90;
 
+    /** The longest lease. A client that asks for more gets this. */
+    static final long MAX_SECONDS = 3600;
+
     /** Time for which a client stays unlisted after its own node has gone, so that it can stop. */
     static final long STOP_SECONDS = 30;
 
@@ -56,8 +59,7 @@ public final class Lease {
     }
 
     private static long duration(EurekaRegistration registration) {
-        return Math.max(
-                1, Math.min(Integer.MAX_VALUE, registration.number(EurekaField.LEASE_SECONDS)));
+        return Math.max(1, Math.min(MAX_SECONDS, registration.number(EurekaField.LEASE_SECONDS)));
     }
 
     /** Returns the instance as the node holds it. */

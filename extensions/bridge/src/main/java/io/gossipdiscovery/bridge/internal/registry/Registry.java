@@ -6,6 +6,7 @@ import io.gossipdiscovery.bridge.internal.registry.PortState.Verdict;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters.Count;
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
+import io.gossipdiscovery.bridge.internal.runtime.FairLimit;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -26,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The leases of one bridge. Makes its node hold the instances that should be listed. Has no clock,
@@ -39,8 +42,6 @@ import java.util.function.Consumer;
  * <p>If the node cannot hold an instance, a method throws a {@link Refusal} and changes nothing.
  */
 public final class Registry {
-    /** Maximum number of leases, with those that are not listed. A further client gets 503. */
-    static final int MAX_LEASES = 4096;
 
     private static final Logger log = BackgroundLog.getLogger(Registry.class);
 
@@ -52,8 +53,17 @@ public final class Registry {
     private final LeaseClock clock;
     private final Map<Instance.Key, Lease> leases = new LinkedHashMap<>();
 
-    /** The latest keys that lost their address to another one, up to {@link #MAX_LEASES}. */
-    private final Set<Instance.Key> replaced = Collections.newSetFromMap(new LruMap<>(MAX_LEASES));
+    /** The latest keys that lost their address to another one, up to the capacity. */
+    private final Set<Instance.Key> replaced =
+            Collections.newSetFromMap(new LruMap<>(Capacity.TOTAL));
+
+    /**
+     * The leases that the node does not hold. At the limit, one is forgotten, and its client
+     * registers again.
+     */
+    private final FairLimit<Instance.Key> unlisted = new FairLimit<>(Capacity.TOTAL, this::forget);
+
+    private final Capacity capacity = new Capacity();
 
     private final PortVerdicts verdicts;
 
@@ -90,9 +100,7 @@ public final class Registry {
     public Lease register(EurekaRegistration sent) {
         EurekaRegistration next = checked(sent);
         EurekaRegistration earlier = find(next.key());
-        if (earlier == null && cluster.isFull()) {
-            throw full("one bridge could not take over more clients than all have together");
-        }
+        requireRoom(next);
         Lease own = leases.get(next.key());
         boolean isLate =
                 earlier != null && earlier.isNewerThan(next) && (own == null || own.isListed());
@@ -100,7 +108,7 @@ public final class Registry {
                 put(
                         earlier != null && isLate
                                 ? earlier
-                                : next.after(earlier == null ? next : earlier));
+                                : next.registeredAfter(earlier == null ? next : earlier));
         heard(lease);
         lease.isOnlyCopied = false;
         replaceOthersAtAddress(lease);
@@ -123,6 +131,9 @@ public final class Registry {
             return null;
         }
         Lease lease = leases.containsKey(key) ? leases.get(key) : put(known);
+        if (lease.isDormant) {
+            requireRoom(known); // its party may have used the room for another instance
+        }
         heard(lease);
         lease.isOnlyCopied = false;
         return lease;
@@ -166,6 +177,7 @@ public final class Registry {
         boolean isOnlyCopied = old == null || old.isOnlyCopied;
         Lease lease;
         if (isNews) {
+            requireRoom(listed);
             lease = put(listed);
             heard(lease);
             replaceOthersAtAddress(lease);
@@ -187,9 +199,44 @@ public final class Registry {
         }
     }
 
-    /** Returns whether a further client would be refused for lack of room. */
-    public boolean isFull() {
-        return leases.size() >= MAX_LEASES || cluster.isFull();
+    /**
+     * Returns a party of the bridge that has no room for a further instance like its largest one.
+     */
+    public Optional<String> fullParty() {
+        return capacity.fullParty(ClusterRegistrations.withClients(node));
+    }
+
+    /** Throws a {@link Refusal} if a registration would make its party grow beyond its share. */
+    public void requireRoom(EurekaRegistration registration) {
+        Instance next = registration.pack();
+        String party = Capacity.partyOf(next);
+        Collection<Instance> all = ClusterRegistrations.withClients(node);
+        double growth =
+                Capacity.sizeOf(next)
+                        - all.stream()
+                                .filter(it -> it.key().equals(next.key()))
+                                .mapToDouble(Capacity::sizeOf)
+                                .sum();
+        if (growth > 0 && growth > Capacity.roomOf(party, capacity.usage(all))) {
+
+            throw full(party + " has used up its share of the capacity");
+        }
+    }
+
+    /** Removes the registrations of a party from all bridges, and returns their number. */
+    public int revoke(String party) {
+        List<Instance.Key> keys =
+                Stream.concat(
+                                leases.values().stream().map(Lease::instance),
+                                ClusterRegistrations.clients(node.catalog()).stream()
+                                        .map(CatalogEntry::instance))
+                        .filter(it -> Capacity.partyOf(it).equals(party))
+                        .map(Instance::key)
+                        .distinct()
+                        .toList();
+        keys.forEach(node.held()::withdraw);
+        keys.forEach(this::forget);
+        return keys.size();
     }
 
     /** Returns what a client has registered at any bridge, also if this one does not list it. */
@@ -279,6 +326,16 @@ public final class Registry {
             } else {
                 follow(lease);
             }
+            limitUnlisted(lease);
+        }
+    }
+
+    private void limitUnlisted(Lease lease) {
+        Instance it = lease.instance();
+        if (lease.isListed() || lease.isEnded) {
+            unlisted.remove(it.key());
+        } else {
+            unlisted.put(Capacity.partyOf(it), it.key(), Math.round(Capacity.sizeOf(it)));
         }
     }
 
@@ -422,9 +479,7 @@ public final class Registry {
     }
 
     private Lease newLease(EurekaRegistration registration, Instance packed) {
-        if (!leases.containsKey(packed.key()) && leases.size() >= MAX_LEASES) {
-            throw full("it has " + MAX_LEASES + " leases");
-        }
+
         Lease lease = new Lease(registration, packed);
         lease.extend(clock.seconds());
         return lease;
@@ -454,6 +509,7 @@ public final class Registry {
             node.held().withdraw(lease.instance().key());
         } else {
             hold(lease.instance(), wanted);
+            unlisted.remove(lease.instance().key());
         }
         lease.heldAs(wanted, clock.seconds());
     }
@@ -469,11 +525,7 @@ public final class Registry {
     }
 
     private Refusal full(String reason) {
-        if (counters.add(Count.EUREKA_FULL) == 1) {
-            log.warn(
-                    "The bridge is full and refuses further instances: {}. Further cases are only counted",
-                    reason);
-        }
+        counters.add(Count.EUREKA_FULL);
         return new Refusal(503, "This bridge is full: " + reason + ".");
     }
 
@@ -542,6 +594,7 @@ public final class Registry {
     }
 
     private void forget(Instance.Key key) {
+        unlisted.remove(key);
         Lease lease = leases.remove(key);
         if (lease != null) {
             lease.isEnded = true;

@@ -14,6 +14,8 @@ public final class BridgeCounters {
         EUREKA_EXPIRED,
         /** Instances for which the node had no room. */
         EUREKA_FULL,
+        /** Registrations that were refused for any reason. */
+        EUREKA_REFUSED,
         /**
          * Registrations in which an IP address or a URL was replaced, because it was not allowed.
          */
@@ -30,6 +32,8 @@ public final class BridgeCounters {
         HTTP_INVALID,
         /** Requests without the right token, or from a web page. */
         HTTP_DENIED,
+        /** Requests from an address that had sent too many wrong tokens. */
+        HTTP_THROTTLED,
         /** Connections that were closed at a limit. */
         HTTP_DROPPED,
         /** Requests that failed because of a fault in the bridge. */

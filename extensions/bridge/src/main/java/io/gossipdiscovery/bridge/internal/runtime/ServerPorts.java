@@ -58,13 +58,18 @@ public final class ServerPorts {
                 new io.netty.channel.nio.NioEventLoopGroup(1, new DefaultThreadFactory(name, true));
         SingleThreadEventLoop loop = (SingleThreadEventLoop) thread.next();
         // Netty 4.2 leaves its channels open if the loop is running a task when it is shut down.
-        loop.addShutdownHook(
-                () -> {
-                    List<Channel> channels = new ArrayList<>();
-                    loop.registeredChannelsIterator().forEachRemaining(channels::add);
-                    channels.forEach(Channel::close);
-                });
+        loop.addShutdownHook(() -> channelsOf(loop).forEach(Channel::close));
         return thread;
+    }
+
+    /**
+     * Returns the open channels of a {@linkplain #newLoop loop}. Unlike the other methods, it must
+     * run on that loop.
+     */
+    public static List<Channel> channelsOf(EventLoop loop) {
+        List<Channel> channels = new ArrayList<>();
+        ((SingleThreadEventLoop) loop).registeredChannelsIterator().forEachRemaining(channels::add);
+        return channels;
     }
 
     /** Listens by TCP and returns the address. */

@@ -64,8 +64,7 @@ final class Clients {
     static Answer send(Bridge bridge, String request, String body, String... headers) {
         try {
             String[] words = request.split(" ");
-            var http =
-                    (HttpURLConnection) URI.create(uri(bridge) + words[1]).toURL().openConnection();
+            var http = (HttpURLConnection) uri(bridge).resolve(words[1]).toURL().openConnection();
             http.setRequestMethod(words[0]);
             http.setRequestProperty("Accept", "application/json");
             http.setRequestProperty("Content-Type", "application/json");

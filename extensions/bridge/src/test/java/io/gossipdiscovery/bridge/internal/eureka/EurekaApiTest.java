@@ -7,6 +7,7 @@ import static io.gossipdiscovery.bridge.internal.registry.Nodes.await;
 import static io.gossipdiscovery.bridge.internal.registry.Nodes.awaitIds;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonObject;
 import com.sun.net.httpserver.HttpServer;
@@ -166,7 +167,7 @@ class EurekaApiTest {
     void theDeltaNeverMatchesAndChangesWithTheList() throws IOException {
         Bridge bridge = ready(CONFIG, ONE);
         String before = send(bridge, "GET apps/delta", "").body();
-        assertThat(before).contains("\"apps__hashcode\":\"FULL_", "\"application\":[]");
+        assertThat(before).contains("\"apps__hashcode\":\"FULL_", "ADDED");
         assertThat(send(bridge, "GET apps/delta", "").body()).isEqualTo(before);
         assertThat(send(bridge, "GET apps", "").body()).contains("\"UP_1_\"");
         assertThat(status(bridge, "PUT apps/ORDERS/one/metadata?colour=red&token=secret"))
@@ -175,7 +176,50 @@ class EurekaApiTest {
                 bridge,
                 "GET apps",
                 "\"metadata\":{\"colour\":\"red\",\"management.port\":\"8080\"}");
-        assertThat(send(bridge, "GET apps/delta", "").body()).isNotEqualTo(before);
+        assertThat(send(bridge, "GET apps/delta", "").body()).contains("MODIFIED");
+
+        send(bridge, "POST apps/ORDERS", body(spring("orders", "successor", "shop.example", 8080)));
+        await().untilAsserted(
+                        () ->
+                                assertThat(send(bridge, "GET apps/delta", "").body())
+                                        .containsSubsequence(
+                                                "\"one\"", "DELETED", "\"successor\"", "ADDED"));
+    }
+
+    @Test
+    void callersWithTheStarterGetTheIpAddressOfAnOddHost() throws IOException {
+        Bridge bridge =
+                ready(
+                        CONFIG,
+                        spring("order_service", "a", "shop_web_1", 80),
+                        spring("order_service", "b", "2852039166", 81));
+
+        assertThat(node.route("order_service").instances())
+                .extracting(Instance::host)
+                .containsExactly("10.120.130.140", "10.120.130.140");
+        assertThat(send(bridge, "GET apps", "").body())
+                .contains("shop_web_1")
+                .doesNotContain("2852039166");
+    }
+
+    @Test
+    void xmlCannotReadFiles() throws IOException {
+        String xml =
+                "<!DOCTYPE i [<!ENTITY e SYSTEM 'pom.xml'>]><instance><app>orders</app><hostName>h</hostName><ipAddr>10.0.0.1</ipAddr><asgName>&e;</asgName></instance>";
+
+        Answer answer =
+                send(ready(CONFIG), "POST apps/ORDERS", xml, "Content-Type", "application/xml");
+
+        assertThat(answer.status()).isEqualTo(400);
+        assertThat(answer.body()).contains("DOCTYPE");
+    }
+
+    @Test
+    void anOldServerCannotFillTheHeap() throws IOException {
+        JsonObject huge = ONE.deepCopy();
+        huge.addProperty("padding", "x".repeat(1 << 20));
+
+        assertThatThrownBy(new OldServer(oldServer(huge))::read).hasMessageContaining("256 KiB");
     }
 
     @Test
@@ -249,15 +293,13 @@ class EurekaApiTest {
                         send(bridge, "POST apps/ORDERS", "[".repeat(60_000)),
                         send(bridge, "POST apps/STOCK", body(ONE)),
                         send(bridge, "PUT apps/ORDERS/one/status?value=DRAINING", ""),
-                        send(bridge, "PUT apps/ORDERS/one/metadata?management.port=x", ""),
-                        send(bridge, "PUT apps/ORDERS/one?lastDirtyTimestamp=x", ""),
-                        send(bridge, "DELETE apps/ORDERS", ""),
                         send(
                                 bridge,
-                                "POST apps/ORDERS",
-                                "<instance/>",
-                                "Content-Type",
-                                "application/xml"));
+                                "PUT apps/ORDERS/one/metadata?management.address=169.254.169.254",
+                                ""),
+                        send(bridge, "PUT apps/ORDERS/one?lastDirtyTimestamp=x", ""),
+                        send(bridge, "DELETE apps/ORDERS", ""),
+                        send(bridge, "POST apps/ORDERS", "instance", "Content-Type", "text/plain"));
         assertThat(answers)
                 .extracting(Answer::status)
                 .containsExactly(400, 400, 400, 400, 400, 400, 405, 415);
@@ -344,7 +386,7 @@ class EurekaApiTest {
     @Test
     void aBridgeCopiesWhatItCanFromTheFirstRealServerThatAnswers() throws IOException {
         Bridge other = start(nodes.start(), CONFIG);
-        URI server = oldServer(spring("order_service", "bad", "h", 1), ONE);
+        URI server = oldServer(spring("order_service", "bad", "", 1), ONE);
         Bridge bridge = start(node, CONFIG.withCopyFrom(List.of(Clients.uri(other), server)));
         await().until(bridge::isReady);
         assertThat(send(bridge, "GET instances/one", "").json("instance")).isEqualTo(ONE);

@@ -71,19 +71,17 @@ class RegistrationReaderTest {
             delimiter = '|',
             quoteCharacter = '"',
             value = {
-                "{app: 'ORDER_SERVICE'}        | 'order_service', which callers cannot use in a URL",
-                "{hostName: 'shop_web_1'}      | 'shop_web_1', which callers cannot use in a URL",
+                "{hostName: 'shop_web_1', ipAddr: '2852039166'} | '2852039166', which callers cannot use in a URL",
                 "{ipAddr: null}                | 'ipAddr' is missing",
-                "{port: {'$': 65536}}          | port must be 0 to 65535",
+                "{port: {'$': 4294967376}} | port is too large",
                 "{lastDirtyTimestamp: 1e999}   | must be a whole number",
                 "{leaseInfo: []}               | 'leaseInfo' must be an object",
                 "{metadata: {a: {}}}           | in place of a text",
-                "{metadata: {_eureka: 'ip=1'}} | needs the metadata _eureka for itself",
                 "{instanceId: '\\ud800'}       | not valid Unicode",
             })
     void aWrongRegistrationNamesItsFault(String changes, String reason) {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> RegistrationReader.read(with(changes)))
+                .isThrownBy(() -> RegistrationReader.read(with(changes)).pack())
                 .withMessageContaining(reason);
     }
 

@@ -123,9 +123,9 @@ class HttpConnectionTest {
         send(client, "GET /a HTTP/1.1\r\nAuthorization: Basic " + basic + "\r\n\r\n");
 
         assertThat(handled)
-                .extracting(it -> it.mayRegister().matches("STOCK-eu"))
+                .extracting(it -> it.party().mayRegister().matches("STOCK-eu"))
                 .containsExactly(false, false, true, true);
-        assertThat(handled).noneMatch(it -> it.mayRegister().matches("orders2"));
+        assertThat(handled).noneMatch(it -> it.party().mayRegister().matches("orders2"));
     }
 
     @Test
@@ -169,8 +169,7 @@ class HttpConnectionTest {
         for (int i = 0; i < 10; i++) {
             strangers.add(connect());
         }
-        assertThat(strangers).filteredOn(EmbeddedChannel::isOpen).hasSize(3);
-        strangers.subList(7, 10).forEach(stranger -> send(stranger, "GET /"));
+
         assertThat(strangers).filteredOn(EmbeddedChannel::isOpen).hasSize(2);
 
         assertThat(send(client, GET)).startsWith("HTTP/1.1 200");
@@ -240,6 +239,9 @@ class HttpConnectionTest {
     private CompletableFuture<Response> handle(Request request) {
         if (request.path().contains("refused")) {
             throw new Refusal(403, "No key.");
+        }
+        if (gate == AccessCheck.KEY_IN_BODY && request.method().equals("POST")) {
+            request.identifyParty("link-us");
         }
         handled.add(request);
         return request.path().contains("later")

@@ -51,17 +51,17 @@ class ImportQuotaTest {
     }
 
     @Test
-    void aSiteThatTakesAllFreeRoomPushesNothingOut() {
-        Set<Instance.Key> before = divide("ap", Set.of(), 24, 24).imports().keySet();
-
+    void aSiteThatTakesAllItCanLeavesRoomForTheOthers() {
+        Set<Instance.Key> before = divide("ap", Set.of(), 30, 30).imports().keySet();
         assertThat(divide("us", Set.of(), 2001).leftOut()).containsExactly("s0");
-        assertThat(divide("us", Set.of(), 2000).imports()).hasSize(2000);
-        ImportQuota.Share grown = divide("ap", before, 25, 24, 1);
+        Set<Instance.Key> ofUs = divide("us", Set.of(), 2000).imports().keySet();
+        assertThat(ofUs).hasSize(2000);
 
-        assertThat(grown.imports().keySet()).isEqualTo(before);
-        assertThat(grown.leftOut()).containsExactly("s0", "s2");
-        quota.free("us");
-        assertThat(divide("ap", before, 25, 24, 1).leftOut()).isEmpty();
+        assertThat(divide("ap", before, 100, 100, 200).leftOut()).isEmpty();
+
+        ImportQuota.Share grown = divide("us", ofUs, 2001);
+        assertThat(grown.imports().keySet()).as("it keeps what it has").isEqualTo(ofUs);
+        assertThat(grown.leftOut()).containsExactly("s0");
     }
 
     @Test
@@ -72,7 +72,7 @@ class ImportQuotaTest {
             Instance it =
                     Instance.of("s" + i, "id", "host", 65535)
                             .withRemote(new Instance.Remote(sites.get(0), true, false, 0));
-            services.put("s" + i, List.of(it.withMetadata(Map.of("a", "ä".repeat(100)))));
+            services.put("s" + i, List.of(it.withMetadata(Map.of("a", "ä".repeat(450)))));
         }
         ImportQuota.Share share =
                 new ImportQuota().divide(sites.get(0), services, Set.of(), List.of());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossipdiscovery.bridge.internal.link.SiteSettings.LinkSettings;
+import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.spi.BackgroundLog;
 
 import org.junit.jupiter.api.Test;
@@ -52,7 +53,7 @@ class LinkKeysTest {
         for (List<String> step : List.of(List.of(OLD, NEW), List.of(NEW, OLD), List.of(NEW))) {
             for (LinkKeys side : List.of(eu, us)) {
                 Files.write(side.link().keyFile(), step);
-                side.reload();
+                side.reload(GossipConfig.local().security(), List.of());
                 assertLinked(eu, us);
                 assertLinked(us, eu);
             }
@@ -66,7 +67,7 @@ class LinkKeysTest {
         LinkKeys eu = keys("eu", "us");
         for (String broken : List.of("", NEW + "\nsecret", "plain")) {
             Files.writeString(eu.link().keyFile(), broken);
-            eu.reload();
+            eu.reload(GossipConfig.local().security(), List.of());
         }
 
         assertLinked(eu, keys("us", "eu"));

@@ -49,7 +49,7 @@ class PrometheusApiTest {
                 .isEqualTo(
                         JsonParser.parseString(
                                 """
-                        [{targets: ['[::1]:81'], labels: {__scheme__: http, service: old,
+                        [{targets: ['[::1]:81'], labels: {service: old,
                           __meta_gossip_service: old, __meta_gossip_id: a, __meta_gossip_version: '',
                           __meta_gossip_zone: '', __meta_gossip_status: DOWN,
                           __meta_gossip_metadata_management_port: '81'}}]"""));

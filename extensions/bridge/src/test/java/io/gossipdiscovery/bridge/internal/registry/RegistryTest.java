@@ -463,7 +463,7 @@ class RegistryTest {
         Map<String, String> metadata = Map.of("a", large, "b", large, "c", large);
         assertThatThrownBy(
                         () -> {
-                            for (int i = 1; i < 200; i++) {
+                            for (int i = 1; i < 1000; i++) {
                                 Instance instance = client("i" + i, i).instance();
                                 a.registry.register(
                                         EurekaRegistration.unpack(instance.withMetadata(metadata)));

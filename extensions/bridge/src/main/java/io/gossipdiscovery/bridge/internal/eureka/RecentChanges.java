@@ -1,0 +1,86 @@
+package io.gossipdiscovery.bridge.internal.eureka;
+
+import io.gossipdiscovery.bridge.internal.eureka.Documents.Action;
+import io.gossipdiscovery.bridge.internal.registry.Capacity;
+import io.gossipdiscovery.bridge.internal.runtime.FairLimit;
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * Finds the changes of the last three minutes, which Eureka serves as its delta, by comparing one
+ * list with the next. It has no clock and is not thread-safe.
+ */
+final class RecentChanges {
+
+    private static final long RETENTION_NANOS = TimeUnit.MINUTES.toNanos(3);
+
+    /** An instance in the list, with the name and the status under which it is listed. */
+    record Listed(String service, CatalogEntry entry, InstanceStatus status) {
+
+        /** Includes the address, by which some clients identify an instance. */
+        private List<Object> key() {
+            Instance it = entry.instance();
+            return List.of(service, it.key(), it.host(), it.port());
+        }
+
+        private boolean looksLike(Listed other) {
+            return status == other.status && entry.instance().equals(other.entry.instance());
+        }
+    }
+
+    record Change(Listed listed, Action action, long nanos) {}
+
+    /** The latest change of each listed instance. */
+    private Map<Object, Change> present = new LinkedHashMap<>();
+
+    private final Map<Object, Change> deleted = new LinkedHashMap<>();
+
+    /** At the limit, the party with the most deletions loses its oldest one. */
+    private final FairLimit<Object> deletions = new FairLimit<>(Capacity.TOTAL, deleted::remove);
+
+    /** Takes the latest list. */
+    void update(List<Listed> all, long nowNanos) {
+        Map<Object, Change> earlier = present;
+        present = new LinkedHashMap<>();
+        for (Listed it : all) {
+            Object key = it.key();
+            Change last = earlier.remove(key);
+            boolean isNew = last == null && !deleted.containsKey(key);
+            present.put(
+                    key,
+                    last != null && last.listed.looksLike(it)
+                            ? new Change(it, last.action, last.nanos)
+                            : new Change(it, isNew ? Action.ADDED : Action.MODIFIED, nowNanos));
+            forgetDeletion(key);
+        }
+        earlier.forEach(
+                (key, last) -> {
+                    Instance instance = last.listed.entry.instance();
+                    deleted.put(key, new Change(last.listed, Action.DELETED, nowNanos));
+                    deletions.put(
+                            Capacity.partyOf(instance), key, Math.round(Capacity.sizeOf(instance)));
+                });
+    }
+
+    /**
+     * Returns the recent changes. Deletions come first, because a successor may have the same
+     * address.
+     */
+    List<Change> list(long nowNanos) {
+        return Stream.concat(deleted.values().stream(), present.values().stream())
+                .filter(it -> nowNanos - it.nanos < RETENTION_NANOS)
+                .toList();
+    }
+
+    private void forgetDeletion(Object key) {
+        deleted.remove(key);
+        deletions.remove(key);
+    }
+}

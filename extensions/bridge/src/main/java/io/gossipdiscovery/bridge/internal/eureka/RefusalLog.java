@@ -1,0 +1,39 @@
+package io.gossipdiscovery.bridge.internal.eureka;
+
+import io.gossipdiscovery.bridge.internal.http.Refusal;
+import io.gossipdiscovery.bridge.internal.runtime.RateLimit;
+import io.gossipdiscovery.spi.BackgroundLog;
+import io.gossipdiscovery.spi.LruMap;
+import io.gossipdiscovery.spi.Printable;
+
+import org.slf4j.Logger;
+
+import java.util.Map;
+
+/**
+ * Logs the first refused registration of each application, because many clients hide the answer.
+ * Not thread-safe.
+ */
+final class RefusalLog {
+
+    private static final Logger log = BackgroundLog.getLogger(RefusalLog.class);
+
+    /** The number of remembered refusals. At the limit, the oldest one may be logged again. */
+    private static final int MAX_REMEMBERED = 4096;
+
+    private final Map<String, Boolean> logged = new LruMap<>(MAX_REMEMBERED);
+
+    /** A party that invents names causes 100 lines at once, and then one a minute. */
+    private final RateLimit lines = new RateLimit(1.0 / 60, 100);
+
+    void refused(String party, String service, Refusal refusal, long nowNanos) {
+        if (!lines.isExceeded(party, nowNanos) && logged.put(party + " " + service, true) == null) {
+            lines.spend(party, 1, nowNanos);
+            log.warn(
+                    "The bridge has refused a registration of {} by {}. {} Further refusals of this application are only counted.",
+                    service,
+                    party,
+                    Printable.escape(String.valueOf(refusal.getMessage())));
+        }
+    }
+}

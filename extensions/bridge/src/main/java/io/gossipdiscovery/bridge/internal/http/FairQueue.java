@@ -1,0 +1,106 @@
+package io.gossipdiscovery.bridge.internal.http;
+
+import io.gossipdiscovery.bridge.internal.runtime.Guarded;
+import io.gossipdiscovery.model.Subscription;
+import io.gossipdiscovery.spi.LruMap;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * Shares the time of an event loop among parties (start-time fair queueing). The next task is
+ * always one of the party that has used the least time. So a flood of expensive requests or
+ * handshakes delays another party by about one task. Used on the event loop.
+ */
+final class FairQueue {
+
+    /** After this time, the queue lets the event loop read and write its connections. */
+    private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+
+    /**
+     * The number of idle parties whose use is remembered. At the limit, the oldest is forgotten.
+     */
+    private static final int MAX_IDLE_PARTIES = 1024;
+
+    private final LongSupplier clock;
+    private final Map<String, Backlog> waiting = new LinkedHashMap<>();
+    private final Map<String, Backlog> recent = new LruMap<>(MAX_IDLE_PARTIES);
+
+    /** The use of the party that was served last. An idle party cannot save up time below it. */
+    private long floorNanos;
+
+    private @Nullable Future<?> nextSlice;
+
+    private static final class Backlog {
+        final Set<Runnable> tasks = new LinkedHashSet<>();
+        long usedNanos;
+    }
+
+    FairQueue(LongSupplier clock) {
+        this.clock = clock;
+    }
+
+    /** Queues a task. Closing the result removes the task, unless it has already run. */
+    Subscription submit(String party, Runnable task, ScheduledExecutorService loop) {
+        Backlog backlog =
+                waiting.computeIfAbsent(
+                        party, it -> recent.computeIfAbsent(it, any -> new Backlog()));
+        backlog.usedNanos = Math.max(backlog.usedNanos, floorNanos);
+        backlog.tasks.add(task);
+        if (nextSlice == null || nextSlice.isDone()) {
+            scheduleSlice(loop);
+        }
+        return () -> remove(party, backlog, task);
+    }
+
+    private void remove(String party, Backlog backlog, Runnable task) {
+        if (backlog.tasks.remove(task) && backlog.tasks.isEmpty()) {
+            waiting.remove(party);
+        }
+    }
+
+    /**
+     * Netty would run an ordinary task before it looks at its connections again, but not a
+     * scheduled one.
+     */
+    private void scheduleSlice(ScheduledExecutorService loop) {
+        nextSlice = loop.schedule(Guarded.task(() -> runSlice(loop)), 0, TimeUnit.NANOSECONDS);
+    }
+
+    private void runSlice(ScheduledExecutorService loop) {
+        long startNanos = clock.getAsLong();
+        try {
+            while (!waiting.isEmpty() && clock.getAsLong() - startNanos < SLICE_NANOS) {
+                runNext();
+            }
+        } finally {
+            if (!waiting.isEmpty()) {
+                scheduleSlice(loop);
+            }
+        }
+    }
+
+    private void runNext() {
+        Map.Entry<String, Backlog> next =
+                Collections.min(
+                        waiting.entrySet(),
+                        Comparator.comparingLong(it -> it.getValue().usedNanos));
+        Backlog backlog = next.getValue();
+        Runnable task = backlog.tasks.iterator().next();
+        remove(next.getKey(), backlog, task);
+        floorNanos = backlog.usedNanos;
+        long startNanos = clock.getAsLong();
+        task.run();
+        backlog.usedNanos += clock.getAsLong() - startNanos;
+    }
+}

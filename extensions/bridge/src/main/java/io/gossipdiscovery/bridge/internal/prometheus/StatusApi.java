@@ -1,0 +1,126 @@
+package io.gossipdiscovery.bridge.internal.prometheus;
+
+import com.google.gson.JsonObject;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.bridge.Api;
+import io.gossipdiscovery.bridge.internal.http.Handler;
+import io.gossipdiscovery.bridge.internal.http.Refusal;
+import io.gossipdiscovery.bridge.internal.http.Request;
+import io.gossipdiscovery.bridge.internal.http.Response;
+import io.gossipdiscovery.bridge.internal.registry.Capacity;
+import io.gossipdiscovery.bridge.internal.registry.ClusterRegistrations;
+import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
+import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
+import io.gossipdiscovery.catalog.Site;
+import io.gossipdiscovery.diagnostics.Diagnostics;
+import io.gossipdiscovery.model.ProblemKind;
+import io.gossipdiscovery.model.SiteLink;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Serves the bridge's own health, and its metrics at {@code /metrics}. The metrics have the same
+ * names as those of the starter, so the same alert rules apply.
+ *
+ * @param others answers all other paths
+ */
+public record StatusApi(
+        BridgeContext context,
+        BooleanSupplier isReady,
+        Supplier<Map<String, Long>> linkCounters,
+        Handler others)
+        implements Handler {
+
+    @Override
+    public CompletableFuture<Response> handle(Request request) {
+        if (request.isHealthCheck()) {
+            return CompletableFuture.completedFuture(health(request.path().contains("liveness")));
+        }
+        if (request.path().equals(List.of("metrics"))) {
+            return CompletableFuture.completedFuture(
+                    Response.ok(
+                            "text/plain; version=0.0.4; charset=utf-8",
+                            metrics().getBytes(StandardCharsets.UTF_8)));
+        }
+        return others.handle(request);
+    }
+
+    /**
+     * A bridge learns of Eureka's clients from their heartbeats. So it is healthy before it can
+     * list them, or a load balancer would keep those heartbeats away. Strangers can read this
+     * answer.
+     */
+    private Response health(boolean isLiveness) {
+        Diagnostics diagnostics = context.node().diagnostics();
+        boolean canServe =
+                context.config().ports().containsKey(Api.EUREKA)
+                        ? !diagnostics.isJoining()
+                        : isReady.getAsBoolean();
+        boolean isUp =
+                context.node().isRunning()
+                        && diagnostics.failure().isEmpty()
+                        && (isLiveness || canServe);
+        JsonObject json = new JsonObject();
+        json.addProperty("status", isUp ? "UP" : "DOWN");
+        json.addProperty("listsServices", isReady.getAsBoolean());
+        json.addProperty("access", isUnprotected() ? "unprotected" : "protected");
+        Response answer = Response.json(json.toString());
+        return isUp ? answer : new Response(503, answer.headers(), answer.body());
+    }
+
+    /** DNS does not count, because it has no tokens, so nobody could protect it. */
+    private boolean isUnprotected() {
+        return context.config().open().stream().anyMatch(it -> it != Api.DNS)
+                || context.node().diagnostics().encryption().isUnprotected();
+    }
+
+    private String metrics() {
+        GossipDiscovery node = context.node();
+        Samples out = new Samples(node.config().cluster());
+        context.counters()
+                .snapshot()
+                .forEach((name, count) -> out.add("bridge_" + name + "_total", count));
+        linkCounters.get().forEach((name, count) -> out.add("links_" + name + "_total", count));
+        out.add("bridge_ready", isReady.getAsBoolean() ? 1 : 0);
+        out.add("bridge_capacity", Capacity.TOTAL);
+        new Capacity()
+                .usage(ClusterRegistrations.withClients(ClusterNode.of(node)))
+                .forEach((party, used) -> out.add("bridge_capacity_used", used, "party", party));
+        out.add("encryption", isUnprotected() ? 1 : 0, "status", "unprotected");
+        out.add("isolated", node.diagnostics().isIsolated() ? 1 : 0);
+        for (ProblemKind kind : ProblemKind.values()) {
+            long count =
+                    node.diagnostics().problems().stream().filter(it -> it.kind() == kind).count();
+            out.add("problems", count, "kind", label(kind));
+        }
+        for (Site site : node.catalog().sites()) {
+            out.add("site_links", site.workingLinks(), "gossip_site", site.name());
+            for (SiteLink.State state : SiteLink.State.values()) {
+                out.add(
+                        "site_state",
+                        site.state() == state ? 1 : 0,
+                        "gossip_site",
+                        site.name(),
+                        "state",
+                        label(state));
+            }
+        }
+        return out.text();
+    }
+
+    private static String label(Enum<?> value) {
+        return value.name().toLowerCase(Locale.ROOT);
+    }
+
+    @Override
+    public void refused(Request request, Refusal refusal) {
+        others.refused(request, refusal);
+    }
+}

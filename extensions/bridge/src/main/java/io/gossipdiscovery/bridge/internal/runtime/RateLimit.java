@@ -1,0 +1,44 @@
+package io.gossipdiscovery.bridge.internal.runtime;
+
+import io.gossipdiscovery.spi.LruMap;
+
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** A token bucket for each client address. It has no clock and is not thread-safe. */
+public final class RateLimit {
+
+    /** The maximum number of addresses. At the limit, the least recently used one is forgotten. */
+    private static final int MAX_ADDRESSES = 4096;
+
+    private final double nanosPerUnit;
+    private final long burstNanos;
+
+    /** When the bucket of each address will be full again. */
+    private final Map<Object, Long> fullNanos = new LruMap<>(MAX_ADDRESSES);
+
+    /**
+     * Creates buckets that are full.
+     *
+     * @param perSecond the units that an address may use each second in the long run
+     * @param burst the units that it may use at once
+     */
+    public RateLimit(double perSecond, long burst) {
+        nanosPerUnit = TimeUnit.SECONDS.toNanos(1) / perSecond;
+        burstNanos = (long) (burst * nanosPerUnit);
+    }
+
+    public boolean isExceeded(Object address, long nowNanos) {
+        return debtNanos(address, nowNanos) >= burstNanos;
+    }
+
+    public void spend(Object address, long units, long nowNanos) {
+        // The debt is capped, so that one large cost, such as a pause of the process, is soon paid.
+        long cost = Math.min(burstNanos, (long) (units * nanosPerUnit));
+        fullNanos.put(address, nowNanos + debtNanos(address, nowNanos) + cost);
+    }
+
+    private long debtNanos(Object address, long nowNanos) {
+        return Math.max(0, fullNanos.getOrDefault(address, nowNanos) - nowNanos);
+    }
+}

@@ -1,0 +1,40 @@
+package io.gossipdiscovery.cli.internal;
+
+/**
+ * Ends an agent after an error such as {@link OutOfMemoryError}, so that its supervisor restarts
+ * it. A jar cannot set the JVM's option for that. Netty and the node log such errors instead of
+ * throwing them, so the {@link Log} reports them here too.
+ */
+public final class FatalErrors {
+
+    /** The exit code of the JVM's own option {@code -XX:+ExitOnOutOfMemoryError}. */
+    private static final int EXIT_CODE = 3;
+
+    private static volatile boolean isEnabled;
+
+    private FatalErrors() {}
+
+    /** From now on, a fatal error on any thread ends the process. */
+    public static void endProcess() {
+        isEnabled = true;
+        Thread.setDefaultUncaughtExceptionHandler(
+                (thread, error) -> {
+                    check(error);
+                    error.printStackTrace();
+                });
+    }
+
+    static void check(Throwable error) {
+        if (isEnabled
+                && (error instanceof VirtualMachineError
+                        || error.getCause() instanceof VirtualMachineError)) {
+            try {
+                System.err.println(
+                        "The agent ends because of a fatal error. If the heap is full, raise -Xmx.");
+                error.printStackTrace();
+            } finally {
+                Runtime.getRuntime().halt(EXIT_CODE);
+            }
+        }
+    }
+}
