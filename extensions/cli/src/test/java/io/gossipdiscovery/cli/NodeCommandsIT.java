@@ -205,6 +205,16 @@ class NodeCommandsIT {
     }
 
     @Test
+    void theSignalsThatServersUseArePassedOn() throws Exception {
+        run("--drain 0", "for s in WINCH ALRM URG CONT; do trap \"echo $s\" $s; done; " + LOOP);
+
+        for (String name : List.of("WINCH", "ALRM", "URG", "CONT")) {
+            signal(name);
+            assertThat(output.readLine()).isEqualTo(name);
+        }
+    }
+
+    @Test
     void whatAShellLeavesBehindIsStoppedToo() throws Exception {
         run("--drain 0", "(trap 'echo inner; exit' TERM; " + LOOP + "); echo never");
 

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
 
 /** Runs a program, and a node that lists it as an instance. */
 @Command(
@@ -44,6 +45,15 @@ import java.util.concurrent.Callable;
             "127:the program was not found"
         })
 public final class RunCommand implements Callable<Integer> {
+    /** The signals that people send to servers, except SIGQUIT, which the JVM keeps for itself. */
+    private static final String[] FORWARDED_SIGNALS = {
+        "TERM", "INT", "HUP", "USR1", "USR2", "WINCH", "ALRM", "URG", "PWR", "CONT"
+    };
+
+    /** The JVM options that open a port or start an agent. */
+    private static final Pattern INTRUSIVE_OPTION =
+            Pattern.compile("jmxremote\\.port|-javaagent|-agentlib|-agentpath|-Xrunjdwp");
+
     @ParentCommand
     @SuppressWarnings("NullAway.Init") // set by picocli
     private SharedOptions shared;
@@ -131,6 +141,7 @@ public final class RunCommand implements Callable<Integer> {
         Log.show(Level.WARN);
         try {
             checkArguments();
+            refuseWhatAJvmCannotWrap();
             GossipDiscovery node = nodeOptions.start(shared);
             try {
                 return run(node);
@@ -158,6 +169,27 @@ public final class RunCommand implements Callable<Integer> {
         }
     }
 
+    private void refuseWhatAJvmCannotWrap() {
+        String instead =
+                " Or start the program by itself, and list it with: gossip agent --service "
+                        + service
+                        + "="
+                        + port;
+        if (ProcessHandle.current().pid() == 1) {
+            throw new IllegalArgumentException(
+                    "gossip run cannot be the first process of a container, because a JVM does not reap orphaned processes. Start it under an init process such as tini."
+                            + instead);
+        }
+        for (String variable : List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")) {
+            if (INTRUSIVE_OPTION.matcher(shared.environment().getOrDefault(variable, "")).find()) {
+                throw new IllegalArgumentException(
+                        "%s also applies to the JVM of gossip run, which would take the program's ports. Set it only for the program: -- env %1$s=... PROGRAM."
+                                        .formatted(variable)
+                                + instead);
+            }
+        }
+    }
+
     private int run(GossipDiscovery node) throws InterruptedException {
         Instance instance = instance(node);
         Address server = server(instance.host());
@@ -173,11 +205,7 @@ public final class RunCommand implements Callable<Integer> {
                         killAfter == null ? null : seconds("--kill-after", killAfter));
         Signals.handle(
                 name -> program.signal(name, name.equals("INT") && Processes.isInForeground()),
-                "TERM",
-                "INT",
-                "HUP",
-                "USR1",
-                "USR2");
+                FORWARDED_SIGNALS);
         ProcessBuilder child = new ProcessBuilder(Processes.withSigquit(command)).inheritIO();
         List<String> keys =
                 node.config().security().keys().stream()
