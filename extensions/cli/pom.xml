@@ -55,6 +55,11 @@
             <artifactId>assertj-core</artifactId>
             <scope>test</scope>
         </dependency>
+        <dependency>
+            <groupId>org.awaitility</groupId>
+            <artifactId>awaitility</artifactId>
+            <scope>test</scope>
+        </dependency>
         <!-- For the classes of the bridge, before the build has made its jar. -->
         <dependency>
             <groupId>dnsjava</groupId>
