@@ -13,6 +13,7 @@ const client = new Eureka({
     dataCenterInfo: { '@class': 'com.netflix.appinfo.InstanceInfo$DefaultDataCenterInfo', name: 'MyOwn' },
   },
   eureka: { host: '127.0.0.1', port: bridge, servicePath: '/eureka/apps/', heartbeatInterval: 500, registryFetchInterval: 500 },
+  shouldUseDelta: true,
   logger: { debug() {}, info() {}, warn: (...text) => console.log('WARN eureka', ...text), error: (...text) => console.log('ERROR eureka', ...text) },
 });
 client.on('heartbeat', () => console.log('heartbeat'));

@@ -20,7 +20,7 @@ record Http(int status, String body) {
         return answer.body;
     }
 
-    /** Sends a request such as {@code PUT /path}. Its body is JSON. */
+    /** Sends a request such as {@code PUT /path}. Its body is JSON or XML. */
     static Http send(int port, String request, String accept, String body) {
         try {
             String[] words = request.split(" ");
@@ -30,7 +30,8 @@ record Http(int status, String body) {
             http.setRequestMethod(words[0]);
             http.setRequestProperty("Accept", accept);
             if (!body.isEmpty()) {
-                http.setRequestProperty("Content-Type", JSON);
+                http.setRequestProperty(
+                        "Content-Type", body.startsWith("<") ? "application/xml" : JSON);
                 http.setDoOutput(true);
                 http.getOutputStream().write(body.getBytes(StandardCharsets.UTF_8));
             }

@@ -5,24 +5,39 @@ import static io.gossipdiscovery.registries.eureka.Company.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 import org.xml.sax.InputSource;
 
 import java.io.StringReader;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 import javax.xml.parsers.DocumentBuilderFactory;
 
 /** Sends the same requests to a real Eureka server and to a bridge, and compares each field. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SameAsEurekaTest {
+
+    private static final long SEED = Long.getLong("eureka.seed", 1);
+    private static final int ROUNDS = Integer.getInteger("eureka.rounds", 20);
+
     private static final String PLAIN =
             """
             {"instance": {"instanceId": "i:1", "app": "ORDERS", "hostName": "Shop.example", "ipAddr": "10.0.0.1",
@@ -48,14 +63,20 @@ class SameAsEurekaTest {
     private final int eureka = Company.freePort();
     private final int bridge = company.firstBridge(0).port();
 
-    @AfterEach
+    @BeforeAll
+    void start() {
+        company.eurekaServer(eureka);
+        System.out.println("eureka.seed=" + SEED);
+    }
+
+    @AfterAll
     void close() {
         company.close();
     }
 
     @Test
     void eachAnswerHasTheSameStatusFieldsTypesAndValues() {
-        company.eurekaServer(eureka);
+
         both("PUT " + ONE, "", 404);
         both("POST apps/ORDERS", PLAIN, 204);
         sameDocument("apps/");
@@ -93,6 +114,102 @@ class SameAsEurekaTest {
         both("DELETE " + ONE, "", 200);
         both("DELETE " + ONE, "", 404);
         sameDocument("apps");
+        both("DELETE apps/STOCK/i-2", "", 200);
+    }
+
+    Stream<List<String>> awkwardChanges() {
+        List<String> all = AwkwardRegistrations.CHANGES;
+        Random random = new Random(SEED);
+        return Stream.concat(
+                all.stream().map(List::of),
+                Stream.generate(() -> random.ints(4, 0, all.size()).mapToObj(all::get).toList())
+                        .limit(ROUNDS));
+    }
+
+    @ParameterizedTest
+    @MethodSource("awkwardChanges")
+    void anAwkwardRegistrationLooksTheSameInJsonAndInXml(List<String> changes) throws Exception {
+        JsonObject instance = AwkwardRegistrations.apply(PLAIN, changes);
+        String app = "apps/" + segment(instance, "app");
+        String path = app + "/" + segment(instance, "instanceId");
+        try {
+            both("POST " + app, "{\"instance\":" + instance + "}", 204);
+            sameJson(path, changes);
+            sameStatus("PUT " + path, "", changes);
+
+            String xml = Http.send(eureka, "GET /eureka/" + app, "application/xml", "").body();
+            both("DELETE " + path, "", 200);
+            await().pollInterval(Duration.ofMillis(5))
+                    .until(
+                            () ->
+                                    Http.send(bridge, "GET /eureka/" + path, Http.JSON, "").status()
+                                            == 404);
+            both(
+                    "POST " + app,
+                    xml.substring(xml.indexOf("<instance>"), xml.lastIndexOf("</application>")),
+                    204);
+            sameJson(path, xml);
+        } finally {
+            sameStatus("DELETE " + path, "", changes);
+        }
+    }
+
+    @Test
+    void generatedSequencesOfRequestsHaveTheSameResults() throws Exception {
+        Random random = new Random(SEED);
+        List<String> statuses = List.of("UP", "UP", "OUT_OF_SERVICE", "DOWN", "STARTING");
+        List<String> requests =
+                List.of(
+                        "POST apps/ORDERS",
+                        "POST apps/ORDERS",
+                        "PUT ONE?status=%s",
+                        "PUT ONE/status?value=%s",
+                        "DELETE ONE/status",
+                        "DELETE ONE/status?value=%s",
+                        "PUT ONE/metadata?a=%s");
+        for (int round = 0; round < ROUNDS; round++) {
+            List<String> trace = new ArrayList<>();
+            try {
+                for (int step = 0; step < 10; step++) {
+                    String status = statuses.get(random.nextInt(statuses.size()));
+                    String request =
+                            requests.get(step == 0 ? 0 : random.nextInt(requests.size()))
+                                    .replace("ONE", ONE)
+                                    .formatted(status);
+                    String body =
+                            PLAIN.replace("\"UP\"", '"' + status + '"')
+                                    .replace("\"1000\"", "\"100" + step + '"');
+                    trace.add(request + " (" + status + ")");
+                    sameStatus(request, request.startsWith("POST") ? body : "", trace);
+                    sameJson(ONE, trace);
+                }
+            } finally {
+                both("DELETE " + ONE, "", 200);
+            }
+        }
+    }
+
+    private static String segment(JsonObject instance, String field) {
+        return URLEncoder.encode(instance.get(field).getAsString(), StandardCharsets.UTF_8)
+                .replace("+", "%20");
+    }
+
+    private void sameStatus(String request, String body, Object context) {
+        String full = request.replace(" ", " /eureka/");
+        assertThat(Http.send(bridge, full, Http.JSON, body).status())
+                .as("%s", context)
+                .isEqualTo(Http.send(eureka, full, Http.JSON, body).status());
+    }
+
+    private void sameJson(String path, Object context) throws Exception {
+        Map<String, String> expected = fields(eureka, path, Http.JSON);
+        await().atMost(Duration.ofSeconds(15))
+                .pollInterval(Duration.ofMillis(5))
+                .untilAsserted(
+                        () ->
+                                assertThat(fields(bridge, path, Http.JSON))
+                                        .as("%s", context)
+                                        .containsExactlyInAnyOrderEntriesOf(expected));
     }
 
     private void both(String request, String body, int status) {
