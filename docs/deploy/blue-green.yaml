@@ -79,7 +79,9 @@ items:
                 httpGet: {path: /actuator/health/liveness, port: http}
               readinessProbe:
                 httpGet: {path: /actuator/health/readiness, port: http}
-                periodSeconds: 5
+                periodSeconds: 2
+                timeoutSeconds: 5
+                failureThreshold: 5
           volumes:
             - name: gossip-key
               secret: {secretName: shop-gossip, defaultMode: 0440}

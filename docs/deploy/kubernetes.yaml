@@ -56,8 +56,12 @@ spec:
       gossip-cluster: shop
   policyTypes: [Ingress]
   ingress:
-    # Gossip, from the pods of the cluster in any namespace.
+    # Gossip, from any namespace. Label a pod that only runs the command line with gossip-client, because starting pods would try to join it otherwise.
     - from:
+        - namespaceSelector: {}
+          podSelector:
+            matchLabels:
+              gossip-client: shop
         - namespaceSelector: {}
           podSelector:
             matchLabels:
@@ -149,7 +153,10 @@ spec:
             httpGet:
               path: /actuator/health/readiness
               port: http
-            periodSeconds: 5
+            # With these values, Kubernetes and the callers by gossip give up on a pod at the same time.
+            periodSeconds: 2
+            timeoutSeconds: 5
+            failureThreshold: 5
       volumes:
         - name: gossip-key
           secret:

@@ -160,7 +160,7 @@ public interface GossipDiscovery extends AutoCloseable {
     /**
      * Probes the member at this address immediately, for example after a call to it failed. The
      * member becomes suspect only if the probe fails. With this node's own address, it asks some
-     * peers to probe this node, and {@link Diagnostics#wasReached} shows the result.
+     * peers to probe this node, and {@link Diagnostics#reachedBy} shows the result.
      */
     void checkNow(Address address);
 

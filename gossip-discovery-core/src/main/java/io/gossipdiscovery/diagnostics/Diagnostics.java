@@ -126,10 +126,8 @@ public interface Diagnostics {
      */
     boolean isUnreached();
 
-    /**
-     * Returns whether a probe of another node has arrived at this node's advertised address yet.
-     */
-    boolean wasReached();
+    /** Returns the last few nodes whose probes have arrived at this node's advertised address. */
+    List<Address> reachedBy();
 
     /** Returns counters of packets and protocol events by name. */
     SortedMap<String, Long> counters();

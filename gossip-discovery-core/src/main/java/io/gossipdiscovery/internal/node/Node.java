@@ -14,6 +14,7 @@ import io.gossipdiscovery.internal.history.DroppedInstances;
 import io.gossipdiscovery.internal.history.History;
 import io.gossipdiscovery.internal.history.HistoryLog;
 import io.gossipdiscovery.internal.metrics.Counters;
+import io.gossipdiscovery.internal.seeds.OwnAddresses;
 import io.gossipdiscovery.internal.seeds.Seeds;
 import io.gossipdiscovery.internal.swim.NodeMemory;
 import io.gossipdiscovery.internal.swim.Swim;
@@ -192,7 +193,12 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
     /** A seed may have had no route at the start, or another node may have found this one. */
     private void firstPeerFound() {
         List<Address> others = new ArrayList<>(peerSearch.addresses());
-        view.members().stream().skip(1).forEach(it -> others.add(it.id().address()));
+        List<Address> peers = view.members().stream().skip(1).map(it -> it.id().address()).toList();
+        if (peers.stream().anyMatch(others::contains)) {
+            // A seed has answered, so the routes to the silent ones are no evidence.
+            others.removeIf(it -> !peers.contains(it) && !OwnAddresses.has(it));
+        }
+        others.addAll(peers);
         reconsiderAddress(others, true);
     }
 

@@ -123,8 +123,8 @@ final class NodeDiagnostics implements Diagnostics {
     }
 
     @Override
-    public boolean wasReached() {
-        return node.view().wasReached();
+    public List<Address> reachedBy() {
+        return node.view().reachedBy();
     }
 
     @Override

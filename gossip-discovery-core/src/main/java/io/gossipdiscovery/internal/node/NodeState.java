@@ -50,7 +50,7 @@ public final class NodeState implements SwimListener {
     private volatile boolean isIsolated;
     private volatile boolean isJoining = true;
     private volatile boolean hasView;
-    private volatile boolean wasReached;
+    private volatile List<Address> reachedBy = List.of();
     private boolean isChanged = true;
     private boolean isRejoining;
 
@@ -92,8 +92,8 @@ public final class NodeState implements SwimListener {
         return isIsolated;
     }
 
-    boolean wasReached() {
-        return wasReached;
+    List<Address> reachedBy() {
+        return reachedBy;
     }
 
     boolean hasView() {
@@ -126,7 +126,7 @@ public final class NodeState implements SwimListener {
             copyMembers(swim);
         }
         isJoining = isJoining && swim.expectsMembers(); // last, so that the catalog is complete
-        wasReached = swim.wasReached();
+        reachedBy = swim.reachedBy();
         hasView = swim.hasView();
     }
 

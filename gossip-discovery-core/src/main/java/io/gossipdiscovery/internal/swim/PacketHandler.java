@@ -89,7 +89,7 @@ final class PacketHandler {
             context.reject(from, Rejection.UNKNOWN_MESSAGE);
         }
         if (packet.message() instanceof Message.Ping) {
-            membership.localMember().reachability().pingReceived();
+            membership.localMember().reachability().pingReceived(packet.sender().address());
         }
         if (packet.targetGeneration() == WireFormat.ANY_GENERATION) {
             if (packet.message() instanceof Message.Ping) {

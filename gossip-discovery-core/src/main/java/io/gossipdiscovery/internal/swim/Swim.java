@@ -340,9 +340,9 @@ public final class Swim {
         return joiner.hasView();
     }
 
-    /** Returns whether another node has ever reached the advertised address of this one. */
-    public boolean wasReached() {
-        return membership.localMember().reachability().wasPinged();
+    /** Returns the last few nodes that have reached the advertised address of this one. */
+    public List<Address> reachedBy() {
+        return membership.localMember().reachability().pingedBy();
     }
 
     /** How far this node has joined the cluster. */

@@ -104,8 +104,10 @@ public final class GossipActuatorAutoConfiguration {
         @ConditionalOnMissingBean(name = "readinessStateHealthIndicator")
         @Conditional(OnReadySeedsCondition.class)
         JoinReadinessIndicator readinessStateHealthIndicator(
-                ApplicationAvailability availability, StartupJoin join) {
-            return new JoinReadinessIndicator(availability, join);
+                ApplicationAvailability availability,
+                StartupJoin join,
+                ObjectProvider<HealthEndpointGroups> groups) {
+            return new JoinReadinessIndicator(availability, join, groups);
         }
     }
 

@@ -92,6 +92,16 @@ class AddressChoiceIT {
     }
 
     @Test
+    void aSeedThatAnswersBeatsADeadOneInAnotherNetwork() {
+        addPublicAndPrivateNetwork();
+        startPeer("10.1.0.1");
+
+        startNode("--seed=192.0.2.1", "--seed=10.1.0.1");
+
+        awaitInstanceAt("10.1.0.1", "10.1.0.2");
+    }
+
+    @Test
     void aNodeWithoutSeedsLearnsItsAddressFromItsFirstPeer() {
         addPublicAndPrivateNetwork();
         startNode();

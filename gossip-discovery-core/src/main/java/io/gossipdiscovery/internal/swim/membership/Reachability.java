@@ -1,6 +1,10 @@
 package io.gossipdiscovery.internal.swim.membership;
 
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
+import io.gossipdiscovery.model.Address;
+
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Detects that other nodes cannot reach the advertised address of this node, for example because
@@ -17,9 +21,12 @@ public final class Reachability {
     /** A node that was pinged within this many probe intervals counts as reachable. */
     private static final int RECENT_INTERVALS = 5;
 
+    /** The number of senders of pings that are remembered. A further one replaces the oldest. */
+    private static final int MAX_SENDERS = 8;
+
     private final SwimContext context;
     private long pingedNanos;
-    private boolean wasPinged;
+    private List<Address> pingedBy = List.of();
     private int refutations;
     private boolean isReachable = true;
 
@@ -28,16 +35,19 @@ public final class Reachability {
     }
 
     /** Records that a ping has arrived at the advertised address. */
-    public void pingReceived() {
+    public void pingReceived(Address sender) {
         pingedNanos = context.now();
-        wasPinged = true;
+        if (!pingedBy.contains(sender)) {
+            pingedBy =
+                    Stream.concat(Stream.of(sender), pingedBy.stream()).limit(MAX_SENDERS).toList();
+        }
         refutations = 0;
         set(true);
     }
 
-    /** Returns whether a ping has ever arrived at the advertised address. */
-    public boolean wasPinged() {
-        return wasPinged;
+    /** Returns the last few nodes whose pings have arrived at the advertised address. */
+    public List<Address> pingedBy() {
+        return pingedBy;
     }
 
     /** Counts a suspicion of this node. Returns whether the node may refute it. */

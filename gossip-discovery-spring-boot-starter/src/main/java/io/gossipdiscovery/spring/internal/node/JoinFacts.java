@@ -45,17 +45,24 @@ record JoinFacts(GossipDiscovery node, List<String> readySeeds) implements JoinG
 
     @Override
     public boolean hasUnexplainedSeed() {
-        // The node also has the seeds of SeedSource beans, but may not have looked any up yet.
+        // The node's own answers can be 30 s old, so only those of SeedSource beans are used. They
+        // come last.
         return Stream.concat(
                         SeedLists.lookUp(node.config().seeds()).stream(),
-                        node.diagnostics().seeds().stream().flatMap(it -> it.addresses().stream()))
+                        node.diagnostics().seeds().stream()
+                                .skip(node.config().seeds().size())
+                                .flatMap(it -> it.addresses().stream()))
                 .distinct()
                 .anyMatch(it -> !isSelf(it) && !isMember(it) && !refuses(it));
     }
 
     @Override
     public boolean isUnreachable() {
-        if (node.diagnostics().wasReached() || node.registered().isEmpty()) {
+        List<Address> reachedBy = node.diagnostics().reachedBy();
+        List<Address> ready =
+                SeedLists.lookUp(readySeeds).stream().filter(it -> !isSelf(it)).toList();
+        if (reachedBy.stream().anyMatch(it -> ready.isEmpty() || ready.contains(it))
+                || node.registered().isEmpty()) {
             return false;
         }
         node.checkNow(node.self().address());

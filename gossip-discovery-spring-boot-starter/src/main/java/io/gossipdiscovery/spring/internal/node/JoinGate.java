@@ -39,7 +39,8 @@ final class JoinGate {
         boolean hasUnexplainedSeed();
 
         /**
-         * Returns whether the node has instances and peers, but no peer has reached its address.
+         * Returns whether the node has instances and peers, but none has reached its address. If
+         * some peers are ready, only they count, because new nodes may share one NAT.
          */
         boolean isUnreachable();
     }
@@ -95,6 +96,8 @@ final class JoinGate {
             }
             case NONE -> {
                 if (facts.areSeedsUnknown()) {
+                    distrustDnsUntil =
+                            now.plus(STALE_DNS); // the two names may return at different times
                     yield Optional.of(Reason.NO_DNS);
                 }
                 yield when(

@@ -47,6 +47,7 @@ public final class StartupJoin implements ApplicationRunner, Ordered {
     private final JoinProperties settings;
     private final List<String> readySeeds;
     private volatile @Nullable String reasonToWait;
+    private volatile boolean isOver;
 
     public StartupJoin(GossipNode node, JoinProperties settings, List<String> readySeeds) {
         this.node = node;
@@ -68,6 +69,12 @@ public final class StartupJoin implements ApplicationRunner, Ordered {
     public void run(ApplicationArguments arguments) {
         node.running().ifPresent(this::awaitPeers);
         node.running().ifPresent(this::awaitGate);
+        isOver = true;
+    }
+
+    /** Returns whether the application no longer has to wait. */
+    public boolean isOver() {
+        return isOver;
     }
 
     @Override
@@ -126,7 +133,7 @@ public final class StartupJoin implements ApplicationRunner, Ordered {
         return List.of(
                 running.members().size(),
                 running.diagnostics().hasView(),
-                running.diagnostics().wasReached());
+                running.diagnostics().reachedBy().size());
     }
 
     private static boolean canWait(GossipDiscovery running) {
@@ -138,7 +145,7 @@ public final class StartupJoin implements ApplicationRunner, Ordered {
         String cause =
                 switch (reason) {
                     case READY_NODES_NOT_JOINED ->
-                            "it has joined none of the ready nodes at %s, so they could not call it. Check that it has their key and cluster name, and that no firewall or NetworkPolicy blocks port %d for UDP or TCP. %s"
+                            "it has joined none of the ready nodes at %s, so they could not call it. Check that they run gossip, that it has their key and cluster name, and that no firewall or NetworkPolicy blocks port %d for UDP or TCP. %s"
                                     .formatted(readySeeds, running.self().address().port(), clear);
                     case NO_DNS ->
                             "none of its seeds has an address, so it cannot tell whether other nodes are ready. Check gossip.discovery.seeds and DNS. "
@@ -147,7 +154,7 @@ public final class StartupJoin implements ApplicationRunner, Ordered {
                             "a seed is silent or rejects it, and the answer of DNS that no node is ready may be stale. It waits up to %d s. %s"
                                     .formatted(JoinGate.STALE_DNS.toSeconds(), clear);
                     case UNREACHABLE ->
-                            "no other node can reach it at %s. Behind NAT, set gossip.discovery.advertise.address and port. Otherwise, open that port for UDP and TCP. To become ready anyway, set gossip.discovery.join.timeout."
+                            "the other nodes cannot reach it at %s. Behind NAT, set gossip.discovery.advertise.address and port. Otherwise, open that port for UDP and TCP. To become ready anyway, set gossip.discovery.join.timeout."
                                     .formatted(running.self().address());
                     case SEEDS_SILENT ->
                             "it has found no other node, and a seed is unknown, silent or rejects it. It waits up to %d s. To change that, set gossip.discovery.join.timeout."

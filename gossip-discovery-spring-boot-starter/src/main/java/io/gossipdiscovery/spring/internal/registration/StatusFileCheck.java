@@ -15,19 +15,18 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
  * Keeps this application on hold unless the file of {@code registration.status-file} contains
- * {@code UP}. If the file becomes unreadable or invalid, its last valid content still applies.
+ * {@code UP}. If the file becomes unreadable, its last content still applies.
  */
 public final class StatusFileCheck extends StatusCheck {
 
     private static final String PROPERTY = PREFIX + ".registration.status-file";
 
     private static final String FIX =
-            "Write UP into the file for an instance that gets calls, and OUT_OF_SERVICE or nothing for one on hold.";
+            "Write UP into the file for an instance that gets calls, and anything else for one on hold.";
 
     /** The number of bytes that are read. The rest of the file is ignored. */
     private static final int MAX_BYTES = 256;
@@ -81,11 +80,9 @@ public final class StatusFileCheck extends StatusCheck {
     private InstanceStatus read() throws IOException {
         try (InputStream in = Files.newInputStream(Path.of(String.valueOf(file)))) {
             String text = new String(in.readNBytes(MAX_BYTES), StandardCharsets.UTF_8);
-            return switch (text.strip().toUpperCase(Locale.ROOT).replace('-', '_')) {
-                case "UP" -> InstanceStatus.UP;
-                case "OUT_OF_SERVICE", "" -> InstanceStatus.OUT_OF_SERVICE;
-                default -> throw new IOException("it contains an unknown status");
-            };
+            return text.strip().equalsIgnoreCase("UP")
+                    ? InstanceStatus.UP
+                    : InstanceStatus.OUT_OF_SERVICE;
         }
     }
 }

@@ -20,7 +20,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     calls until an operator sets its status to UP. Default is 'up', unless
  *     eureka.instance.initial-status is OUT_OF_SERVICE.
  * @param statusFile File that is read every second. This application gets calls only while the file
- *     contains UP. With OUT_OF_SERVICE or an empty file, it is on hold.
+ *     contains UP. Otherwise, it is on hold.
  */
 public record RegistrationProperties(
         @DefaultValue("true") boolean enabled,

@@ -63,9 +63,10 @@ class JoinGateTest {
                 .isEqualTo(expected);
     }
 
-    @Test
-    void oneFailedLookUpDoesNotEndAStall() {
-        gate.reasonToWait(new Given(ReadyNodes.NOT_JOINED, "s"), Duration.ofSeconds(600));
+    @ParameterizedTest
+    @CsvSource({"NOT_JOINED, s", "NONE, d"})
+    void oneFailedLookUpDoesNotEndAStall(ReadyNodes before, String flags) {
+        gate.reasonToWait(new Given(before, flags), Duration.ofSeconds(600));
 
         assertThat(gate.reasonToWait(new Given(ReadyNodes.NONE, "s"), Duration.ofSeconds(610)))
                 .isPresent();

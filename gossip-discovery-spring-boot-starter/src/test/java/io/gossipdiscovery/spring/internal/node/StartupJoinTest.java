@@ -1,6 +1,7 @@
 package io.gossipdiscovery.spring.internal.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.config.SeedSource;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.LivenessState;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.context.event.ApplicationStartedEvent;
@@ -114,6 +116,7 @@ class StartupJoinTest {
         await().atMost(LIMIT)
                 .until(() -> output.getAll().contains("joined none of the ready nodes"));
         assertThat(run).isNotDone();
+        AvailabilityChangeEvent.publish(shop, ReadinessState.ACCEPTING_TRAFFIC);
         Health readiness =
                 shop.getBean("readinessStateHealthIndicator", HealthIndicator.class).health();
         assertThat(readiness.getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
@@ -142,8 +145,23 @@ class StartupJoinTest {
                 run("advertise.address=203.0.113.7", "security.mode=none");
 
         await().atMost(LIMIT)
-                .until(() -> output.getAll().contains("no other node can reach it at 203.0.113.7"));
+                .until(
+                        () ->
+                                output.getAll()
+                                        .contains(
+                                                "the other nodes cannot reach it at 203.0.113.7"));
         assertThat(run).isNotDone();
+    }
+
+    @Test
+    void aReadinessGroupThatCouldNotStallARolloutStopsTheStart() {
+        assertThatThrownBy(
+                        () ->
+                                applications.start(
+                                        "shop",
+                                        "gossip.discovery.join.ready-seeds=127.0.0.1:1",
+                                        "management.endpoint.health.group.readiness.include=ping"))
+                .hasMessageContaining("lacks readinessState");
     }
 
     @Test

@@ -84,21 +84,20 @@ class OnHoldTest {
                 .until(() -> output.getAll().contains("its last content UP still applies"));
         assertThat(statuses(shop)).containsExactly(InstanceStatus.UP);
 
-        Files.writeString(file, "OUT_OF_SERVICE");
+        Files.writeString(file, "DOWN");
         awaitStatus(shop, InstanceStatus.DRAINING);
     }
 
     @Test
-    void anInvalidFileStopsTheStart(CapturedOutput output) throws IOException {
-        Path file = Files.writeString(folder.resolve("status"), "green");
+    void aMissingFileStopsTheStart(CapturedOutput output) {
+        Path file = folder.resolve("status");
 
         assertThatThrownBy(
                 () ->
                         applications.start(
                                 "shop", "gossip.discovery.registration.status-file=" + file));
         assertThat(output)
-                .contains(
-                        "registration.status-file is", "unknown status", "Write UP into the file");
+                .contains("registration.status-file is", "NoSuchFile", "Write UP into the file");
     }
 
     private static void promote(ConfigurableApplicationContext context) {
