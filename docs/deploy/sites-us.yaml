@@ -5,6 +5,8 @@
 #   openssl rand -base64 32 > eu-us
 #   kubectl --context eu --namespace shop create secret generic link-eu-us --from-file=key=eu-us
 #   kubectl --context us --namespace shop create secret generic link-eu-us --from-file=key=eu-us
+# The link uses mutual TLS. Create a certificate with the DNS name "us", as the guide "Several sites" shows, or let cert-manager do so:
+#   kubectl --context us --namespace shop create secret generic link-tls --from-file=tls.crt=us.crt --from-file=tls.key=us.key --from-file=ca.crt
 # Then let link.us.example.com resolve to the Service shop-link, and orders.us.example.com to the Ingress.
 apiVersion: apps/v1
 kind: Deployment
@@ -42,7 +44,7 @@ spec:
       containers:
         - name: agent
           image: example/gossip:1    # your image with Java 17 and /gossip.jar
-          command: [java, -Xmx96m, -XX:+UseSerialGC, -jar, /gossip.jar]
+          command: [java, -Xmx192m, -XX:+ExitOnOutOfMemoryError, -XX:+UseSerialGC, -jar, /gossip.jar]
           args:
             - agent
             - --cluster=shop
@@ -53,8 +55,11 @@ spec:
             - --site=us
             - --site-listen=$(POD_IP):7950
             - --site-address=http://{service}.us.example.com    # use https unless the network between the sites is private
+            - --site-tls-certificate=/etc/link-tls/tls.crt
+            - --site-tls-key=/etc/link-tls/tls.key
+            - --site-tls-trust=/etc/link-tls/ca.crt
             - --link=eu
-            - --url=http://link.eu.example.com:7950
+            - --url=https://link.eu.example.com:7950
             - --link-key-file=/etc/link-eu-us/key
             - --export=orders
             - --fail-over=orders
@@ -70,6 +75,9 @@ spec:
           volumeMounts:
             - name: gossip-key
               mountPath: /etc/gossip
+              readOnly: true
+            - name: link-tls
+              mountPath: /etc/link-tls
               readOnly: true
             - name: link-key
               mountPath: /etc/link-eu-us
@@ -100,6 +108,10 @@ spec:
         - name: gossip-key
           secret:
             secretName: shop-gossip
+            defaultMode: 0440
+        - name: link-tls
+          secret:
+            secretName: link-tls
             defaultMode: 0440
         - name: link-key
           secret:

@@ -100,8 +100,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.job }} at {{ $labels.instance }} accepts packets that are not encrypted"
-          description: "Everybody who reaches its port can redirect calls. Set gossip.discovery.security.key, and remove 'plain' from the keys."
+          summary: "{{ $labels.job }} at {{ $labels.instance }} can be used without a key or a token"
+          description: "Everybody who reaches its port can redirect calls. Set gossip.discovery.security.key, remove 'plain' from the keys, and give an open bridge a token file."
 
       - alert: GossipNodeSlow
         expr: increase(gossip_refutations_total[10m]) >= 3

@@ -22,12 +22,15 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Two sites whose pods have the same addresses. The link nodes are agents with the arguments of the
  * manifests in docs/deploy. nftables is their load balancer, and nginx is the ingress.
  */
-@RequiresNamespaces(wires = true, programs = "nginx")
+@RequiresNamespaces(
+        wires = true,
+        programs = {"nginx", "openssl"})
 class IngressIT {
     private static final List<String> SITES = List.of("eu", "us");
 
@@ -148,6 +151,7 @@ class IngressIT {
     }
 
     private void start() throws IOException {
+        createCertificates();
         sites.wan().openPort("tcp", 80);
         sites.write(
                 "hosts",
@@ -187,6 +191,10 @@ class IngressIT {
         command.addAll(agent.texts("args"));
         command.addAll(List.of(moreArguments));
         command.replaceAll(it -> it.replace("$(POD_IP)", Wan.PODS + pod));
+        command.replaceAll(
+                it ->
+                        it.replace("/etc/link-tls/tls.", "/etc/link-tls/" + site + ".")
+                                .replace("/etc/link-tls", sites.directory().toString()));
         for (Manifest mount : agent.at("volumeMounts").list()) {
             String secret = spec.at("volumes").named(mount.text("name")).text("secret.secretName");
             String key = Sites.key(secret.equals("shop-gossip") ? site : secret);
@@ -194,6 +202,18 @@ class IngressIT {
             command.replaceAll(it -> it.replace(mount.text("mountPath") + "/key", file.toString()));
         }
         logs.put("agent " + pod + " of " + site, sites.startProgram(site, command));
+    }
+
+    /** Runs the commands of the guide. */
+    private void createCertificates() throws IOException {
+        String commands =
+                Stream.of(Files.readString(Path.of("../../docs/guide/sites.md")).split("```"))
+                        .filter(it -> it.contains("openssl req"))
+                        .findFirst()
+                        .orElseThrow();
+        Shell.Result result =
+                Shell.run("", List.of("sh", "-ec", "cd " + sites.directory() + commands));
+        assertThat(result.exitCode()).as(result.output()).isZero();
     }
 
     private void startNginx(String site, String host) {
