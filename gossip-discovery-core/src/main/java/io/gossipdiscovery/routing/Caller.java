@@ -498,6 +498,10 @@ public final class Caller<T> {
         Outcome outcome = isEarly ? Outcome.ABANDONED : reported;
         if (outcome != Outcome.ABANDONED) {
             recentCalls.add(outcome.isFault(), nowNanos);
+        } else if (record.group.isHanging(nowNanos - call.startNanos)) {
+            recentCalls.add(
+                    true,
+                    nowNanos); // without a timeout, a hanging call ends when its client gives up
         }
         if (record.isGone) {
             return;

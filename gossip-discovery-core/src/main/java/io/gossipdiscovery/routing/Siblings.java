@@ -21,6 +21,9 @@ final class Siblings {
     /** An answer is slow if it takes more than this many times the usual duration. */
     private static final double SLOW_FACTOR = 4;
 
+    /** A shorter call does not count as hanging, however fast the answers usually are. */
+    private static final long MIN_HANGING_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
     /** The sums of the counts that each member's {@link OutlierDetector} keeps. */
     double calls;
 
@@ -54,6 +57,11 @@ final class Siblings {
     /** Returns the duration above which an answer is slow. */
     double slowNanos() {
         return SLOW_FACTOR * usualNanos;
+    }
+
+    /** Returns whether a call has run for so long that no answer is to be expected. */
+    boolean isHanging(long durationNanos) {
+        return durationNanos > Math.max(MIN_HANGING_NANOS, slowNanos());
     }
 
     boolean isSlow(long durationNanos) {

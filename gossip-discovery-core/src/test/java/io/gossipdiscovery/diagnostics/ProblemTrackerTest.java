@@ -96,6 +96,18 @@ class ProblemTrackerTest {
     }
 
     @Test
+    void callsThatHangUntilTheirClientsGiveUpFail() {
+        run(1);
+        for (int i = 0; i < 11; i++) {
+            Call<Instance> call = pick().orElseThrow();
+            pass(3);
+            call.end(Outcome.ABANDONED, now);
+        }
+
+        assertThat(problems).extracting(Problem::kind).containsExactly(CALLS_FAIL);
+    }
+
+    @Test
     void callsWithoutAnInstanceFail() {
         call(30, 1, () -> Outcome.SUCCESS);
 
