@@ -8,6 +8,7 @@ import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.catalog.Claims;
 import io.gossipdiscovery.internal.catalog.PortChecks;
 import io.gossipdiscovery.internal.swim.message.MetadataCodec;
+import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
@@ -28,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * One process with a node. It connects the protocol, the catalog and the held instances as a real
@@ -47,7 +49,7 @@ final class NodeProcess implements ClusterNode, HeldInstances, Scheduler {
     private final Map<ProblemKind, Optional<String>> problems = new HashMap<>();
     private final List<Runnable> watchers = new ArrayList<>();
     private final List<Runnable> missed = new ArrayList<>();
-    private final boolean hasOtherSeeds;
+    private final int[] firstSeeds;
 
     private List<Member> members = List.of();
     private Catalog notified = keeper.catalog();
@@ -56,10 +58,10 @@ final class NodeProcess implements ClusterNode, HeldInstances, Scheduler {
     private boolean isTicking;
     private boolean isAnnouncing;
 
-    NodeProcess(World world, int index, List<Instance> instances, boolean hasOtherSeeds) {
+    NodeProcess(World world, int index, List<Instance> instances, int[] firstSeeds) {
         this.world = world;
         this.index = index;
-        this.hasOtherSeeds = hasOtherSeeds;
+        this.firstSeeds = firstSeeds;
         node = world.cluster.node(index);
         host = node.address().host();
         world.cluster.start(index, instances);
@@ -253,7 +255,18 @@ final class NodeProcess implements ClusterNode, HeldInstances, Scheduler {
 
     @Override
     public boolean hasOtherSeeds() {
-        return hasOtherSeeds;
+        return firstSeeds.length > 0;
+    }
+
+    @Override
+    public boolean lacksSeed() {
+        List<Address> live =
+                members().stream()
+                        .filter(it -> it.status().isLive())
+                        .map(it -> it.id().address())
+                        .toList();
+        return IntStream.of(firstSeeds)
+                .anyMatch(seed -> !live.contains(world.cluster.node(seed).address()));
     }
 
     /** Only a client that is also a member needs these, and the model has none. */

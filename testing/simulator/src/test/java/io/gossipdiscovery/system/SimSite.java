@@ -89,8 +89,7 @@ final class SimSite {
 
     private NodeProcess start(List<Instance> instances) {
         NodeProcess process =
-                new NodeProcess(
-                        world, firstMachine + processes.size(), instances, seeds().length > 0);
+                new NodeProcess(world, firstMachine + processes.size(), instances, seeds());
         processes.add(process);
         if (hasSeedsInDns) {
             process.every(

@@ -47,7 +47,10 @@ final class ClusterKnowledge {
 
     /** Looks at the node. Unlike a bridge, it waits for its cluster without a limit. */
     boolean isReady(long nowNanos) {
-        if (!node.isWorking() || node.isIsolated() || isCutOff()) {
+        if (!node.isWorking()
+                || node.isIsolated()
+                || isCutOff()
+                || learnedAs != null && isNew(nowNanos) && isOnIsland()) {
             learnedAs = null;
         } else if (!node.self().equals(learnedAs)) {
             learnedAs = !node.isJoining() && knowsMembers() ? node.self() : null;
@@ -73,15 +76,21 @@ final class ClusterKnowledge {
     private boolean knowsMembers() {
         List<Member> live = node.members().stream().filter(it -> it.status().isLive()).toList();
         return live.stream().allMatch(Member::isVisible)
-                && !isIslandOfLinkNodes(live)
+                && !isOnIsland()
                 && (live.size() > 1 || !node.hasOtherSeeds() || isSiteOfOneNode());
     }
 
-    /** Link nodes that start with a wrong key or wrong seeds find only each other. */
-    private boolean isIslandOfLinkNodes(List<Member> live) {
+    /**
+     * Returns whether this node may have found only nodes that have started during the same fault,
+     * such as a wrong key or a firewall. A new peer announces its links a moment after it joins, so
+     * the answer can still change while the node {@link #isNew}.
+     */
+    private boolean isOnIsland() {
         return !node.self().address().isLoopback()
                 && !exported.isEmpty()
-                && live.stream().noneMatch(it -> it.links().isEmpty())
+                && (node.lacksSeed()
+                        || node.members().stream()
+                                .noneMatch(it -> it.status().isLive() && it.links().isEmpty()))
                 && exported.stream().allMatch(it -> node.catalog().all(it).isEmpty());
     }
 

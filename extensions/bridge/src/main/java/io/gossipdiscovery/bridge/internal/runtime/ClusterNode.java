@@ -33,6 +33,9 @@ public interface ClusterNode {
     /** Returns whether the node has a seed that is not the node itself. */
     boolean hasOtherSeeds();
 
+    /** Returns whether one of the seeds is not a member. */
+    boolean lacksSeed();
+
     /** Returns the instances that have ended lately. */
     List<Instance> endedInstances();
 
@@ -77,6 +80,11 @@ public interface ClusterNode {
             public boolean hasOtherSeeds() {
                 return node.diagnostics().seeds().stream()
                         .anyMatch(seed -> !seed.addresses().equals(List.of(self().address())));
+            }
+
+            @Override
+            public boolean lacksSeed() {
+                return !node.diagnostics().explainSeeds().isEmpty();
             }
 
             @Override
