@@ -93,7 +93,7 @@ final class EncryptedSwim implements Protocol.Factory {
 
         private ByteBuffer encrypt(TransportKind transport, ByteBuffer packet) {
             ByteBuffer encrypted = cipher.encrypt(transport, packet);
-            if (!nonces.add(encrypted.slice(4, 12))) {
+            if (!nonces.add(encrypted.slice(12, 12))) {
                 throw new IllegalStateException("A nonce is used twice");
             }
             return encrypted;

@@ -103,8 +103,8 @@ class InvariantsTest {
 
     @Test
     void packetsAndLocalHealthHaveLimits() {
-        assertThatThrownBy(() -> world.invariants().checkPacket(node, TransportKind.UDP, 1415))
-                .hasMessageContaining("1415 bytes");
+        assertThatThrownBy(() -> world.invariants().checkPacket(node, TransportKind.UDP, 1423))
+                .hasMessageContaining("1423 bytes");
         assertThatThrownBy(() -> world.invariants().checkLocalHealth(node, 8))
                 .hasMessageContaining("local health of 8");
     }
