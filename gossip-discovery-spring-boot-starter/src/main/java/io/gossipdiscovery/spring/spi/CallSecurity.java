@@ -6,10 +6,18 @@ import javax.net.ssl.SSLContext;
 
 /**
  * Secures load-balanced calls with TLS. While an application has such a bean, its load balancer
- * chooses only instances that announce TLS. Implementations are thread-safe and do not block. Only
- * this library implements this interface.
+ * chooses only instances that announce TLS for the services that the bean applies to.
+ * Implementations are thread-safe and do not block. Only this library implements this interface.
  */
 public interface CallSecurity {
+
+    /**
+     * Returns whether calls to the service are secured. Any other service is called as if this bean
+     * did not exist.
+     *
+     * @param service the name as the application has written it, which may include a site
+     */
+    boolean appliesTo(String service);
 
     /**
      * Returns a new context that accepts the same servers as a call to the service does. The

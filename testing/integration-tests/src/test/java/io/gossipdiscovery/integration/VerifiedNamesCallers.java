@@ -46,7 +46,16 @@ final class VerifiedNamesCallers implements AutoCloseable {
     static final String DNS_NAME = "gossip.discovery.security.verify.name={service}.shop.internal";
 
     private static final List<String> SERVICES =
-            List.of("orders", "ORDERS", "billing", "orders--us");
+            List.of(
+                    "orders",
+                    "ORDERS",
+                    "billing",
+                    "orders--us",
+                    "stock",
+                    "STOCK",
+                    "stock--us",
+                    "reports",
+                    "reports--us");
 
     final Map<String, Caller> byName = new LinkedHashMap<>();
 

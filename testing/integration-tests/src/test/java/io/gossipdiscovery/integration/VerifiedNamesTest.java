@@ -55,6 +55,8 @@ import java.util.stream.Stream;
 class VerifiedNamesTest {
     private static final String HOST = "127.0.0.1";
     private static final String ORDERS = "orders";
+    private static final String EXCEPT =
+            "gossip.discovery.security.verify.except=Stock, reports--us";
 
     private final VerifiedNamesCallers verifying = new VerifiedNamesCallers();
     private final VerifiedNamesCallers control = new VerifiedNamesCallers();
@@ -68,14 +70,15 @@ class VerifiedNamesTest {
                         "spring.http.clients.ssl.bundle=shop",
                         "spring.http.client.ssl.bundle=shop",
                         "spring.http.reactiveclient.ssl.bundle=shop");
-        onJdk = verifying.addServlet("on JDK", "jdk", with(trust, BUNDLE, URI_NAME));
+        onJdk = verifying.addServlet("on JDK", "jdk", with(trust, BUNDLE, URI_NAME, EXCEPT));
         verifying.addServlet(
                 "on Reactor, with a DNS name and Spring Cloud's retry",
                 "reactor",
                 BUNDLE,
                 DNS_NAME,
+                EXCEPT,
                 "spring.cloud.loadbalancer.retry.enabled=true");
-        verifying.addReactive(BUNDLE, URI_NAME);
+        verifying.addReactive(BUNDLE, URI_NAME, EXCEPT);
         control.addServlet("on JDK", "jdk", with(trust));
     }
 
@@ -147,6 +150,40 @@ class VerifiedNamesTest {
         assertThat(real.arrivals).hasSize(4);
         assertThat(plain.arrivals).isEmpty();
         assertThat(plain.handshakes).hasValue(0);
+    }
+
+    @ParameterizedTest
+    @MethodSource("clients")
+    void aServiceAmongTheExceptionsIsCalledWithoutTls(String client) throws IOException {
+        Caller caller = verifying.byName.get(client);
+        Backend plain = plain();
+        for (String service : List.of("stock", "stock--us", "reports--us")) {
+            register(caller, instance(service, 1, plain).withSecure(false));
+
+            assertThat(caller.status(service)).as(service).isEqualTo(200);
+        }
+        assertThat(caller.status("STOCK")).isEqualTo(200);
+    }
+
+    @ParameterizedTest
+    @MethodSource("clients")
+    @ExtendWith(OutputCaptureExtension.class)
+    void anyOtherServiceWithoutTlsIsNotCalledAndTheLogNamesTheSetting(
+            String client, CapturedOutput output) throws IOException {
+        Caller caller = verifying.byName.get(client);
+        Backend plain = plain();
+        // Clients share applications, which warn again only after an instance has announced TLS.
+        register(caller, instance("reports", 1, tls(Authority.BILLING)));
+        assertThat(caller.status("reports")).isNotEqualTo(200);
+        register(caller, instance("reports", 1, plain).withSecure(false));
+
+        assertThat(caller.status("reports")).isNotEqualTo(200);
+        assertThat(caller.status("reports")).isNotEqualTo(200);
+
+        assertThat(plain.arrivals).isEmpty();
+        assertThat(output)
+                .containsOnlyOnce("Calls to reports find no instance")
+                .contains("have no TLS", "add it to gossip.discovery.security.verify.except");
     }
 
     @ParameterizedTest

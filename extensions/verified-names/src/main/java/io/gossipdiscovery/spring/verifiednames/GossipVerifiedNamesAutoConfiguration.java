@@ -89,12 +89,16 @@ public final class GossipVerifiedNamesAutoConfiguration {
         }
     }
 
-    /** One of the two properties is enough. The start then fails, and names the other. */
+    /**
+     * Any of the properties is enough. If a required one is missing, the start fails and names it.
+     */
     static final class IsSet implements Condition {
         @Override
         public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
             VerifyProperties settings = VerifyProperties.of(context.getEnvironment());
-            return StringUtils.hasText(settings.bundle()) || StringUtils.hasText(settings.name());
+            return StringUtils.hasText(settings.bundle())
+                    || StringUtils.hasText(settings.name())
+                    || !settings.except().isEmpty();
         }
     }
 }

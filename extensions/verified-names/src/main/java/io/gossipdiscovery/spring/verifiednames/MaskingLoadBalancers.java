@@ -16,23 +16,28 @@ import org.springframework.cloud.client.loadbalancer.reactive.ReactiveLoadBalanc
 import org.springframework.cloud.loadbalancer.core.ReactorServiceInstanceLoadBalancer;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.core.PriorityOrdered;
+import org.springframework.util.function.SingletonSupplier;
 
 import reactor.core.publisher.Mono;
 
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 /**
- * Makes each load balancer answer with a {@link MaskedInstance}. Wraps the factory, because every
- * client asks it by the name of the service, also for a load balancer of the application.
+ * Makes the load balancer of each verified service answer with a {@link MaskedInstance}. Wraps the
+ * factory, because every client asks it by the name of the service, also for a load balancer of the
+ * application.
  */
 final class MaskingLoadBalancers
         implements BeanPostProcessor, PriorityOrdered, SmartInitializingSingleton {
     private final ListableBeanFactory beans;
+    private final Supplier<ServiceCertificates> certificates;
     private final Set<String> wrapped = ConcurrentHashMap.newKeySet();
 
     MaskingLoadBalancers(ListableBeanFactory beans) {
         this.beans = beans;
+        this.certificates = SingletonSupplier.of(() -> beans.getBean(ServiceCertificates.class));
     }
 
     /** Comes first, because another post-processor may need the factory. */
@@ -48,7 +53,7 @@ final class MaskingLoadBalancers
         }
         ProxyFactory proxy = new ProxyFactory(bean);
         proxy.setProxyTargetClass(true);
-        proxy.addAdvice((MethodInterceptor) MaskingLoadBalancers::mask);
+        proxy.addAdvice((MethodInterceptor) this::mask);
         wrapped.add(name);
         return proxy.getProxy();
     }
@@ -66,10 +71,11 @@ final class MaskingLoadBalancers
     }
 
     @SuppressWarnings("unchecked")
-    private static @Nullable Object mask(MethodInvocation call) throws Throwable {
+    private @Nullable Object mask(MethodInvocation call) throws Throwable {
         Object result = call.proceed();
         return result instanceof ReactiveLoadBalancer<?> balancer
                         && call.getArguments()[0] instanceof String service
+                        && certificates.get().appliesTo(service)
                 ? new Masking(service, (ReactiveLoadBalancer<ServiceInstance>) balancer)
                 : result;
     }

@@ -10,6 +10,7 @@ import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.cloud.client.ServiceInstance;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -28,6 +29,7 @@ final class ServiceCertificates implements CallSecurity, SmartInitializingSingle
 
     private final String bundleName;
     private final String pattern;
+    private final List<String> except;
     private final Supplier<SslBundles> bundles;
 
     /**
@@ -38,6 +40,7 @@ final class ServiceCertificates implements CallSecurity, SmartInitializingSingle
     ServiceCertificates(VerifyProperties settings, Supplier<SslBundles> bundles) {
         this.bundleName = settings.bundle();
         this.pattern = settings.name();
+        this.except = settings.except();
         this.bundles = bundles;
         if (!pattern.contains(SERVICE) || !pattern.replace(SERVICE, "x").matches(URI_OR_DNS_NAME)) {
             throw new InvalidGossipPropertyException(
@@ -62,6 +65,16 @@ final class ServiceCertificates implements CallSecurity, SmartInitializingSingle
     @Override
     public void afterSingletonsInstantiated() {
         bundle();
+    }
+
+    /**
+     * An exception for {@code orders} includes {@code orders--us}, but not the other way around.
+     */
+    @Override
+    public boolean appliesTo(String service) {
+        String withoutSite = ServiceName.parse(service).service();
+        return except.stream()
+                .noneMatch(it -> it.equalsIgnoreCase(service) || it.equalsIgnoreCase(withoutSite));
     }
 
     /** Returns a new context that accepts only the service. It shares no TLS session. */

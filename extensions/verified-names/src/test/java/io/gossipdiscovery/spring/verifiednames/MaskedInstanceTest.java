@@ -13,6 +13,7 @@ import org.springframework.cloud.client.loadbalancer.DefaultRequest;
 import org.springframework.cloud.client.loadbalancer.DefaultResponse;
 
 import java.time.Instant;
+import java.util.List;
 
 class MaskedInstanceTest {
     @Test
@@ -22,7 +23,7 @@ class MaskedInstanceTest {
 
         var security =
                 new ServiceCertificates(
-                        new VerifyProperties("shop", "{service}.shop"),
+                        new VerifyProperties("shop", "{service}.shop", List.of()),
                         DefaultSslBundleRegistry::new);
 
         new CallRecorder("orders", called, security)

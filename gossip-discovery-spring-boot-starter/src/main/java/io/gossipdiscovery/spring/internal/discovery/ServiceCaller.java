@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
 
 /**
  * The core's {@link Caller} for one service that this application calls. This class keeps it
@@ -48,7 +49,7 @@ public final class ServiceCaller {
 
     private @Nullable String zone;
     private Candidates candidates = new Candidates(List.of(), 1);
-    private boolean lacksTls;
+    private boolean hasWarnedOfTls;
 
     /**
      * The instances of a client other than ours, and the route that may add other sites to them.
@@ -64,9 +65,9 @@ public final class ServiceCaller {
     public ServiceCaller(
             String service, Router router, LoadBalancer settings, @Nullable CallSecurity security) {
         this.service = service;
-        this.security = security;
+        this.security = security != null && security.appliesTo(service) ? security : null;
         this.router =
-                security == null
+                this.security == null
                         ? router
                         : router.withFilter(it -> new GossipServiceInstance(it).isSecure());
         this.caller =
@@ -105,7 +106,11 @@ public final class ServiceCaller {
             synchronized (this) {
                 if (source != route) {
                     update(new Candidates(candidatesOf(route), route.needed()));
-                    warnIfTlsIsMissing(route, catalog);
+                    if (security != null && route.candidates().isEmpty()) {
+                        warnIfTlsIsMissing(
+                                catalog.all(service).stream()
+                                        .map(it -> new GossipServiceInstance(it.instance())));
+                    }
                     source = route;
                 }
             }
@@ -153,6 +158,13 @@ public final class ServiceCaller {
 
     private void update(Candidates latest) {
         candidates = latest;
+        if (security != null) {
+            if (latest.all().stream().anyMatch(it -> it.instance().isSecure())) {
+                hasWarnedOfTls = false;
+            } else {
+                warnIfTlsIsMissing(latest.all().stream().map(Candidate::instance));
+            }
+        }
         caller.update(
                 latest.all().stream()
                         .filter(it -> it.instance().getPort() != 0)
@@ -171,17 +183,15 @@ public final class ServiceCaller {
                 .withInZone(zone != null && zone.equalsIgnoreCase(metadata.get(ZONE)));
     }
 
-    private void warnIfTlsIsMissing(Route route, Catalog catalog) {
-        boolean lackedTls = lacksTls;
-        lacksTls =
-                security != null
-                        && route.candidates().isEmpty()
-                        && catalog.all(service).stream()
-                                .anyMatch(
-                                        it -> !new GossipServiceInstance(it.instance()).isSecure());
-        if (lacksTls && !lackedTls) {
+    /**
+     * Explains why none of the instances can be called. Warns only once, until the service can be
+     * called again.
+     */
+    private void warnIfTlsIsMissing(Stream<ServiceInstance> unusable) {
+        if (!hasWarnedOfTls && unusable.anyMatch(it -> !it.isSecure())) {
+            hasWarnedOfTls = true;
             log.warn(
-                    "Calls to {} fail, because its instances have no TLS, and gossip.discovery.security.verify demands TLS for each load-balanced call",
+                    "Calls to {} find no instance, because its instances have no TLS, which gossip.discovery.security.verify demands. Switch on TLS in that service, or add it to gossip.discovery.security.verify.except",
                     service);
         }
     }

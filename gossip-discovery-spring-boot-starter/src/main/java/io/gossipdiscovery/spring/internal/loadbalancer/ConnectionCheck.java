@@ -119,7 +119,7 @@ public final class ConnectionCheck {
      * each SSL bundle and the JVM's default.
      */
     private boolean anyHandshakeSucceeds(String service, Target address) {
-        if (security != null) {
+        if (security != null && security.appliesTo(service)) {
             return handshakeSucceeds(
                     address, security.newSslContext(ServiceName.parse(service).service()));
         }

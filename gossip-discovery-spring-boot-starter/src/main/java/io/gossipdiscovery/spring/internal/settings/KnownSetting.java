@@ -33,7 +33,7 @@ record KnownSetting(String path, Shape shape) {
      */
     private static final String OF_EXTENSIONS =
             """
-            security.verify.bundle security.verify.name
+            security.verify.bundle security.verify.name security.verify.except[]
             bridge.eureka bridge.consul bridge.dns bridge.prometheus bridge.open[] bridge.token-file
             bridge.tls-certificate bridge.tls-key bridge.copy-from[] bridge.no-probe[]
             bridge.datacenter bridge.domain
