@@ -41,6 +41,7 @@ final class Backend implements AutoCloseable {
     private final List<Socket> connections = new CopyOnWriteArrayList<>();
     private final List<Socket> hanging = new CopyOnWriteArrayList<>();
     private volatile String status = "200 OK";
+    private volatile String content = "";
     private volatile boolean dies;
     private volatile boolean hangs;
     private volatile Thread acceptor;
@@ -83,6 +84,11 @@ final class Backend implements AutoCloseable {
 
     /** Sets the status of all answers, such as {@code 404 Not Found}. */
     void answerWith(String status) {
+        answerWith(status, "");
+    }
+
+    void answerWith(String status, String content) {
+        this.content = content;
         this.status = status;
     }
 
@@ -178,8 +184,14 @@ final class Backend implements AutoCloseable {
         }
     }
 
-    private static void answer(Socket connection, String status) throws IOException {
-        String answer = "HTTP/1.1 " + status + "\r\nContent-Length: 0\r\n\r\n";
+    private void answer(Socket connection, String status) throws IOException {
+        String answer =
+                "HTTP/1.1 "
+                        + status
+                        + "\r\nContent-Length: "
+                        + content.length()
+                        + "\r\n\r\n"
+                        + content;
         connection.getOutputStream().write(answer.getBytes(ISO_8859_1));
     }
 

@@ -4,6 +4,9 @@ import static io.gossipdiscovery.integration.Http.LIMIT;
 
 import feign.Response;
 
+import io.micrometer.observation.Observation;
+import io.micrometer.observation.ObservationHandler;
+
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.ssl.SslBundleRegistrar;
@@ -26,11 +29,10 @@ import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestTemplate;
 import org.springframework.web.reactive.function.client.ClientRequest;
 import org.springframework.web.reactive.function.client.WebClient;
+import org.springframework.web.reactive.function.client.WebClientRequestException;
 import org.springframework.web.servlet.function.RequestPredicates;
 import org.springframework.web.servlet.function.RouterFunction;
 import org.springframework.web.servlet.function.ServerResponse;
-
-import reactor.core.publisher.Mono;
 
 import java.net.URI;
 import java.util.ArrayList;
@@ -73,6 +75,9 @@ final class VerifiedNamesCallers implements AutoCloseable {
                 return get.get(service);
             } catch (Exception e) {
                 e.printStackTrace();
+                if (e instanceof WebClientRequestException failure) {
+                    System.err.println(failure.getUri());
+                }
                 return 0;
             }
         }
@@ -151,6 +156,7 @@ final class VerifiedNamesCallers implements AutoCloseable {
             WebApplicationType type, Class<?> source, List<String> properties) {
         properties.add("gossip.discovery.load-balancer.ejection-time=1m");
         properties.add("spring.cloud.openfeign.httpclient.hc5.enabled=false");
+        properties.add("spring.cloud.loadbalancer.stats.micrometer.enabled=true");
         Applications cluster = new Applications();
         clusters.add(cluster);
         return cluster.start(type, "caller", source, properties.toArray(String[]::new));
@@ -180,7 +186,7 @@ final class VerifiedNamesCallers implements AutoCloseable {
                         .exchange((sent, answer) -> answer.getStatusCode().value());
     }
 
-    private static Get with(WebClient.Builder builder) {
+    static Get with(WebClient.Builder builder) {
         WebClient client =
                 builder.filter(
                                 (request, next) ->
@@ -192,7 +198,9 @@ final class VerifiedNamesCallers implements AutoCloseable {
         return service ->
                 client.get()
                         .uri(url(service))
-                        .exchangeToMono(answer -> Mono.just(answer.statusCode().value()))
+                        .retrieve()
+                        .toBodilessEntity()
+                        .map(answer -> answer.getStatusCode().value())
                         .block(LIMIT);
     }
 
@@ -214,6 +222,22 @@ final class VerifiedNamesCallers implements AutoCloseable {
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
     static class Common {
+        /** Prints the tags that a tracer would record. */
+        @Bean
+        ObservationHandler<Observation.Context> tagPrinter() {
+            return new ObservationHandler<>() {
+                @Override
+                public boolean supportsContext(Observation.Context context) {
+                    return true;
+                }
+
+                @Override
+                public void onStop(Observation.Context context) {
+                    System.out.println(context.getAllKeyValues());
+                }
+            };
+        }
+
         @Bean
         SslBundleRegistrar shop() {
             return bundles -> bundles.registerBundle("shop", Authority.BILLING);

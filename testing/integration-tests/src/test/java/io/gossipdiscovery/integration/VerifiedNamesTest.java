@@ -16,7 +16,10 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.routing.Target;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.node.GossipNode;
+import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.MeterRegistry;
 
+import org.assertj.core.util.Throwables;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -31,11 +34,14 @@ import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundleRegistry;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cloud.client.loadbalancer.reactive.ReactorLoadBalancerExchangeFilterFunction;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.http.client.ClientHttpRequestFactory;
 import org.springframework.http.client.JdkClientHttpRequestFactory;
+import org.springframework.http.client.SimpleClientHttpRequestFactory;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.reactive.function.client.WebClient;
+import org.springframework.web.reactive.function.client.WebClientResponseException;
 
 import java.io.IOException;
 import java.net.URI;
@@ -55,6 +61,7 @@ import java.util.stream.Stream;
 class VerifiedNamesTest {
     private static final String HOST = "127.0.0.1";
     private static final String ORDERS = "orders";
+    private static final String MASK = "needs-name-check";
     private static final String EXCEPT =
             "gossip.discovery.security.verify.except=Stock, reports--us";
 
@@ -184,6 +191,70 @@ class VerifiedNamesTest {
         assertThat(output)
                 .containsOnlyOnce("Calls to reports find no instance")
                 .contains("have no TLS", "add it to gossip.discovery.security.verify.except");
+    }
+
+    @ParameterizedTest
+    @MethodSource("clients")
+    @ExtendWith(OutputCaptureExtension.class)
+    void noErrorOrMetricShowsTheMaskedHost(String client, CapturedOutput output)
+            throws IOException {
+        Caller caller = verifying.byName.get(client);
+        Backend failing = tls(Authority.ORDERS);
+        failing.answerWith("500 Internal Server Error");
+        Backend dying = tls(Authority.ORDERS);
+        dying.dieBeforeTheAnswer();
+
+        for (Backend backend : List.of(failing, dying, tls(Authority.BILLING))) {
+            register(caller, instance(ORDERS, 1, backend), instance(ORDERS, 2, backend));
+            assertThat(caller.status(ORDERS)).isNotEqualTo(200);
+        }
+
+        assertThat(output.getAll().lines().filter(line -> line.contains(MASK))).isEmpty();
+        assertThat(caller.application().getBean(MeterRegistry.class).getMeters())
+                .extracting(Meter::getId)
+                .anyMatch(id -> HOST.equals(id.getTag("serviceInstance.host")))
+                .noneMatch(id -> id.toString().contains(MASK));
+    }
+
+    @Test
+    void theErrorOfAClientThatWasNotPreparedNamesTheSettingAndNotTheMaskedHost()
+            throws IOException {
+        Backend real = tls(Authority.BILLING);
+        register(verifying.byName.get("Feign on JDK"), instance("billing", 1, real));
+        Get blocking =
+                VerifiedNamesCallers.balanced(
+                        onJdk,
+                        RestClient.builder().requestFactory(new SimpleClientHttpRequestFactory()));
+        Get reactive =
+                VerifiedNamesCallers.with(
+                        WebClient.builder()
+                                .filter(
+                                        onJdk.getBean(
+                                                ReactorLoadBalancerExchangeFilterFunction.class)));
+
+        for (Get own : List.of(blocking, reactive)) {
+            assertThatThrownBy(() -> own.get("billing"))
+                    .hasMessageContaining("gossip.discovery.security.verify")
+                    .extracting(Throwables::getStackTrace)
+                    .asString()
+                    .doesNotContain(MASK);
+        }
+        assertThat(real.arrivals).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Boot's WebClient on JDK", "WebClient"})
+    void aResponseWithTheRealUrlStillHasItsBody(String client) throws IOException {
+        Caller caller = verifying.byName.get(client);
+        Backend real = tls(Authority.ORDERS);
+        real.answerWith("404 Not Found", "no such order");
+        register(caller, instance(ORDERS, 1, real), instance(ORDERS, 2, real));
+
+        assertThatThrownBy(() -> caller.get().get(ORDERS))
+                .hasMessageContaining("https://" + HOST + ":" + real.port())
+                .isInstanceOfSatisfying(
+                        WebClientResponseException.class,
+                        it -> assertThat(it.getResponseBodyAsString()).isEqualTo("no such order"));
     }
 
     @ParameterizedTest

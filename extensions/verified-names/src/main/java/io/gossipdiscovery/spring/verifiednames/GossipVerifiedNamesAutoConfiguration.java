@@ -47,6 +47,25 @@ public final class GossipVerifiedNamesAutoConfiguration {
         static MaskingLoadBalancers gossipMaskingLoadBalancers(ListableBeanFactory beans) {
             return new MaskingLoadBalancers(beans);
         }
+
+        @Bean
+        static UnmaskingErrors gossipUnmaskingErrors() {
+            return new UnmaskingErrors();
+        }
+
+        @Bean
+        UnmaskingTags.OfObservations gossipUnmaskingObservationFilter() {
+            return new UnmaskingTags.OfObservations();
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = "io.micrometer.core.instrument.config.MeterFilter")
+    static class Meters {
+        @Bean
+        UnmaskingTags.OfMeters gossipUnmaskingMeterFilter() {
+            return new UnmaskingTags.OfMeters();
+        }
     }
 
     @Configuration(proxyBeanMethods = false)

@@ -7,6 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The host of an instance and the service that the caller asked for, written as one host name that
@@ -16,6 +18,9 @@ import java.util.UUID;
 record MaskedHost(String service, String host) {
     /** The random part keeps others from writing such a name, for example in a link. */
     private static final String SUFFIX = "." + UUID.randomUUID() + ".needs-name-check.invalid";
+
+    private static final Pattern IN_TEXT =
+            Pattern.compile("[0-9a-f]++\\.((?:[0-9a-f]{2})++)" + Pattern.quote(SUFFIX));
 
     /** Returns null for any other host. */
     static @Nullable MaskedHost parse(@Nullable String masked) {
@@ -28,6 +33,12 @@ record MaskedHost(String service, String host) {
 
     static boolean isIn(String text) {
         return text.contains(SUFFIX);
+    }
+
+    /** Replaces each masked host in a message or tag by the real host. */
+    static String unmaskAll(String text) {
+        return IN_TEXT.matcher(text)
+                .replaceAll(it -> Matcher.quoteReplacement(decode(it.group(1))));
     }
 
     String masked() {

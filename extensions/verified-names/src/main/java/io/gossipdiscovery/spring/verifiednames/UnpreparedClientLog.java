@@ -13,17 +13,13 @@ import org.springframework.cloud.client.loadbalancer.Response;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.http.HttpHeaders;
 
-import java.net.UnknownHostException;
 import java.nio.channels.UnresolvedAddressException;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 
 /** Explains, once for each service, why a client could not resolve a {@link MaskedHost}. */
 final class UnpreparedClientLog implements LoadBalancerLifecycle<Object, Object, ServiceInstance> {
     private static final Logger log = LoggerFactory.getLogger(UnpreparedClientLog.class);
-    private static final int MAX_CAUSES = 8;
     private static final String IP_ADDRESS = "[\\d.]+|.*:.*";
 
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
@@ -81,9 +77,6 @@ final class UnpreparedClientLog implements LoadBalancerLifecycle<Object, Object,
                 instanceof UnresolvedAddressException) {
             return host.host().matches(IP_ADDRESS);
         }
-        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .limit(MAX_CAUSES)
-                .anyMatch(
-                        it -> it instanceof UnknownHostException && MaskedHost.isIn(it.toString()));
+        return UnpreparedClientException.explains(failure);
     }
 }

@@ -89,8 +89,13 @@ public final class ServiceCaller {
 
     /** Returns the address of an instance, even if an extension has wrapped it. */
     public Target targetOf(ServiceInstance instance) {
-        ServiceInstance listed = security == null ? instance : security.unwrap(instance);
+        ServiceInstance listed = unwrap(instance);
         return new Target(Objects.requireNonNullElse(listed.getHost(), ""), listed.getPort());
+    }
+
+    /** Returns the discovered instance behind one that an extension may have wrapped. */
+    public ServiceInstance unwrap(ServiceInstance instance) {
+        return security == null ? instance : security.unwrap(instance);
     }
 
     /** Makes the caller prefer the instances of a zone. */

@@ -155,9 +155,14 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
             return;
         }
         ServiceInstance called = call.instance();
+        boolean isGateway = GatewayAttempts.urlOf(request) != null;
+        // If an extension has wrapped the instance, the exception may name either address.
         ConnectionFailure failure =
-                ClientExceptions.failureOf(
-                                exception, called, GatewayAttempts.urlOf(request) != null)
+                ClientExceptions.failureOf(exception, called, isGateway)
+                        .or(
+                                () ->
+                                        ClientExceptions.failureOf(
+                                                exception, service.unwrap(called), isGateway))
                         .orElse(null);
         if (failure == null || failure == ConnectionFailure.TLS && !usesTls(called, request)) {
             end(call, ClientExceptions.outcomeOf(exception));

@@ -15,8 +15,10 @@ import java.util.Map;
 /**
  * Gives {@code RestTemplate} and {@code RestClient} the retry of the {@link Resender}. Spring
  * Cloud's own retry chooses its instances itself, and gets none.
+ *
+ * <p>The class is not final, because the module for verified names wraps it in a proxy.
  */
-public final class ResendingLoadBalancerClient extends BlockingLoadBalancerClient {
+public class ResendingLoadBalancerClient extends BlockingLoadBalancerClient {
     private final Resender resender;
 
     public ResendingLoadBalancerClient(

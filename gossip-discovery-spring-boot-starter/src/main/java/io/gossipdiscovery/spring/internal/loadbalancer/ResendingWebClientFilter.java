@@ -14,8 +14,12 @@ import reactor.core.publisher.Mono;
 
 import java.util.List;
 
-/** Gives {@code WebClient} the retry of the {@link Resender}, and reports cancellations. */
-public final class ResendingWebClientFilter extends ReactorLoadBalancerExchangeFilterFunction {
+/**
+ * Gives {@code WebClient} the retry of the {@link Resender}, and reports cancellations.
+ *
+ * <p>The class is not final, because the module for verified names wraps it in a proxy.
+ */
+public class ResendingWebClientFilter extends ReactorLoadBalancerExchangeFilterFunction {
     private final @Nullable Resender resender;
 
     /**

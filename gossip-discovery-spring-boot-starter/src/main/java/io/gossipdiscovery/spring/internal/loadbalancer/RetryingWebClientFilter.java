@@ -15,8 +15,10 @@ import java.util.List;
 
 /**
  * Reports the cancellations of a {@code WebClient} that has Spring Cloud LoadBalancer's own retry.
+ *
+ * <p>The class is not final, because the module for verified names wraps it in a proxy.
  */
-public final class RetryingWebClientFilter extends RetryableLoadBalancerExchangeFilterFunction {
+public class RetryingWebClientFilter extends RetryableLoadBalancerExchangeFilterFunction {
     public RetryingWebClientFilter(
             LoadBalancerRetryPolicy.Factory policies,
             ReactiveLoadBalancer.Factory<ServiceInstance> loadBalancers,

@@ -1,0 +1,54 @@
+package io.gossipdiscovery.spring.verifiednames;
+
+import io.micrometer.common.KeyValue;
+import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.Tag;
+import io.micrometer.core.instrument.config.MeterFilter;
+import io.micrometer.observation.Observation;
+import io.micrometer.observation.ObservationFilter;
+
+/** Filters that replace a {@link MaskedHost} by the real host in what Micrometer records. */
+final class UnmaskingTags {
+    private UnmaskingTags() {}
+
+    /**
+     * Covers the load balancer's meters and the timers of active requests, which no observation
+     * filter reaches.
+     */
+    static final class OfMeters implements MeterFilter {
+        @Override
+        public Meter.Id map(Meter.Id id) {
+            Meter.Id unmasked = id;
+            for (Tag tag : id.getTagsAsIterable()) {
+                if (MaskedHost.isIn(tag.getValue())) {
+                    unmasked =
+                            unmasked.withTag(
+                                    Tag.of(tag.getKey(), MaskedHost.unmaskAll(tag.getValue())));
+                }
+            }
+            return unmasked;
+        }
+    }
+
+    /** Covers the tags of spans. */
+    static final class OfObservations implements ObservationFilter {
+        @Override
+        public Observation.Context map(Observation.Context context) {
+            for (KeyValue tag : context.getLowCardinalityKeyValues()) {
+                if (MaskedHost.isIn(tag.getValue())) {
+                    context.addLowCardinalityKeyValue(unmask(tag));
+                }
+            }
+            for (KeyValue tag : context.getHighCardinalityKeyValues()) {
+                if (MaskedHost.isIn(tag.getValue())) {
+                    context.addHighCardinalityKeyValue(unmask(tag));
+                }
+            }
+            return context;
+        }
+
+        private static KeyValue unmask(KeyValue tag) {
+            return KeyValue.of(tag.getKey(), MaskedHost.unmaskAll(tag.getValue()));
+        }
+    }
+}

@@ -1,0 +1,29 @@
+package io.gossipdiscovery.spring.verifiednames;
+
+import java.net.UnknownHostException;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** Replaces the exception of a client that has tried to resolve a {@link MaskedHost}. */
+final class UnpreparedClientException extends UnknownHostException {
+    private static final long serialVersionUID = 1;
+    private static final int MAX_CAUSES = 8;
+
+    UnpreparedClientException() {
+        super(
+                "The call was not sent, because its client cannot check the name in the certificate, as "
+                        + VerifyProperties.PREFIX
+                        + " demands");
+    }
+
+    /** Returns whether the failure was caused by an attempt to resolve a masked host. */
+    static boolean explains(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(MAX_CAUSES)
+                .filter(UnknownHostException.class::isInstance)
+                .anyMatch(
+                        it ->
+                                it instanceof UnpreparedClientException
+                                        || MaskedHost.isIn(it.toString()));
+    }
+}
