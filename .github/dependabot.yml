@@ -1,0 +1,22 @@
+# Proposes dependency updates. The owner switches on advisories in the repository's settings, see RELEASING.md.
+version: 2
+updates:
+  - package-ecosystem: maven
+    directory: /
+    schedule:
+      interval: weekly
+    groups:
+      patches:
+        update-types: [patch]
+    ignore:
+      # Each module is built for one major version of Spring.
+      - dependency-name: 'org.springframework*'
+        update-types: ['version-update:semver-major']
+
+  - package-ecosystem: github-actions
+    directory: /
+    schedule:
+      interval: monthly
+    groups:
+      actions:
+        patterns: ['*']
