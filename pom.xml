@@ -115,7 +115,9 @@
         <exec-plugin.version>3.5.1</exec-plugin.version>
         <!-- 1.9.0 needs Maven 3.9. -->
         <flatten-plugin.version>1.8.0</flatten-plugin.version>
+        <gmavenplus-plugin.version>4.2.1</gmavenplus-plugin.version>
         <gpg-plugin.version>3.2.8</gpg-plugin.version>
+        <groovy.version>4.0.32</groovy.version>
         <install-plugin.version>3.1.4</install-plugin.version>
         <japicmp-plugin.version>0.26.5</japicmp-plugin.version>
         <jar-plugin.version>3.5.1</jar-plugin.version>
@@ -894,6 +896,39 @@
                                 <goals>
                                     <goal>makeBom</goal>
                                 </goals>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <!-- Adds the libraries inside the jar to the SBOM, before it is signed. -->
+                    <plugin>
+                        <groupId>org.codehaus.gmavenplus</groupId>
+                        <artifactId>gmavenplus-plugin</artifactId>
+                        <version>${gmavenplus-plugin.version}</version>
+                        <dependencies>
+                            <dependency>
+                                <groupId>org.apache.groovy</groupId>
+                                <artifactId>groovy-json</artifactId>
+                                <version>${groovy.version}</version>
+                            </dependency>
+                            <dependency>
+                                <groupId>org.apache.groovy</groupId>
+                                <artifactId>groovy-ant</artifactId>
+                                <version>${groovy.version}</version>
+                            </dependency>
+                        </dependencies>
+                        <executions>
+                            <execution>
+                                <phase>verify</phase>
+                                <goals>
+                                    <goal>execute</goal>
+                                </goals>
+                                <configuration>
+                                    <skipScriptExecution>${cyclonedx.skip}</skipScriptExecution>
+                                    <includeClasspath>PLUGIN_ONLY</includeClasspath>
+                                    <scripts>
+                                        <script>${maven.multiModuleProjectDirectory}/.mvn/complete-sbom.groovy</script>
+                                    </scripts>
+                                </configuration>
                             </execution>
                         </executions>
                     </plugin>

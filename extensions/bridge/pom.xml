@@ -130,6 +130,7 @@
                                     <artifact>com.google.code.gson:gson</artifact>
                                     <includes>
                                         <include>com/**</include>
+                                        <include>META-INF/maven/**</include>
                                     </includes>
                                 </filter>
                                 <filter>
@@ -138,6 +139,7 @@
                                         <include>org/xbill/DNS/*.class</include>
                                         <include>org/xbill/DNS/utils/*.class</include>
                                         <include>org/xbill/DNS/io/*.class</include>
+                                        <include>META-INF/maven/**</include>
                                     </includes>
                                 </filter>
                             </filters>

@@ -60,12 +60,12 @@
             <artifactId>awaitility</artifactId>
             <scope>test</scope>
         </dependency>
-        <!-- For the classes of the bridge, before the build has made its jar. -->
+        <!-- The bridge's jar contains it. It is named here for the SBOM, and for tests that run before that jar is made. -->
         <dependency>
             <groupId>dnsjava</groupId>
             <artifactId>dnsjava</artifactId>
             <version>${dnsjava.version}</version>
-            <scope>test</scope>
+            <scope>provided</scope>
         </dependency>
     </dependencies>
 
@@ -100,7 +100,6 @@
                                     <artifact>*:*</artifact>
                                     <excludes>
                                         <exclude>META-INF/MANIFEST.MF</exclude>
-                                        <exclude>META-INF/maven/**</exclude>
                                         <exclude>META-INF/versions/**</exclude>
                                         <exclude>META-INF/native-image/**</exclude>
                                         <exclude>META-INF/INDEX.LIST</exclude>
@@ -125,6 +124,8 @@
                                     <excludes>
                                         <exclude>META-INF/LICENSE</exclude>
                                         <exclude>META-INF/THIRD-PARTY.txt</exclude>
+                                        <!-- Gson's own jar has the same files. -->
+                                        <exclude>META-INF/maven/com.google.code.gson/**</exclude>
                                     </excludes>
                                 </filter>
                             </filters>

@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Properties;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
@@ -83,6 +84,25 @@ class JarIT {
             assertThat(found)
                     .as("each library needs its license, and its NOTICE file, in %s", THIRD_PARTY)
                     .containsExactlyInAnyOrderElementsOf(listed);
+        }
+    }
+
+    @Test
+    void theListOfLicensesHasTheVersionOfEachLibrary() throws IOException {
+        List<String> lines = read(JAR, THIRD_PARTY).lines().toList();
+        try (ZipFile jar = new ZipFile(JAR.toFile())) {
+            assertThat(jar.stream().filter(it -> it.getName().endsWith("/pom.properties")))
+                    .filteredOn(it -> !it.getName().contains("gossipdiscovery"))
+                    .isNotEmpty()
+                    .allSatisfy(
+                            entry -> {
+                                Properties pom = new Properties();
+                                pom.load(jar.getInputStream(entry));
+                                assertThat(lines)
+                                        .withFailMessage(
+                                                "%s lacks the version of %s", THIRD_PARTY, pom)
+                                        .anyMatch(it -> it.endsWith(" " + pom.get("version")));
+                            });
         }
     }
 

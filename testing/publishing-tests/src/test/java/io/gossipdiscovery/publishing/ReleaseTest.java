@@ -268,7 +268,7 @@ class ReleaseTest {
         }
     }
 
-    private static String read(Path archive, String name) throws IOException {
+    static String read(Path archive, String name) throws IOException {
         try (ZipFile zip = new ZipFile(archive.toFile())) {
             ZipEntry entry = zip.getEntry(name);
             assertThat(entry).as("%s in %s", name, archive).isNotNull();
