@@ -4,6 +4,7 @@ import io.gossipdiscovery.bridge.Api;
 import io.gossipdiscovery.bridge.BridgeConfig;
 import io.gossipdiscovery.bridge.BridgeSettingException;
 import io.gossipdiscovery.bridge.internal.access.TlsFiles;
+import io.gossipdiscovery.bridge.internal.access.TokenChange;
 import io.gossipdiscovery.bridge.internal.access.Tokens;
 import io.gossipdiscovery.bridge.internal.http.AccessCheck;
 import io.gossipdiscovery.bridge.internal.runtime.Guarded;
@@ -93,9 +94,9 @@ final class BridgeSecurity {
     /**
      * Warns of open ports, and begins to watch the files.
      *
-     * @param revoked gets the name of each party whose token is removed
+     * @param changed gets each change of the tokens
      */
-    void start(Consumer<String> revoked) {
+    void start(Consumer<TokenChange> changed) {
         for (Api api : config.open()) {
             log.warn(
                     "The bridge's port for {} is open: everybody who reaches it can {} without a token. Protect it with a firewall.",
@@ -105,7 +106,7 @@ final class BridgeSecurity {
                             : "list your instances");
         }
         if (tokens != null) {
-            watch(() -> tokens.reload().forEach(revoked));
+            watch(() -> tokens.reload().ifPresent(changed));
         }
         if (tls != null) {
             watch(tls::reload);

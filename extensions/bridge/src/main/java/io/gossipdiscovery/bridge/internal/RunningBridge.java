@@ -4,6 +4,7 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.Api;
 import io.gossipdiscovery.bridge.Bridge;
 import io.gossipdiscovery.bridge.BridgeConfig;
+import io.gossipdiscovery.bridge.internal.access.TokenChange;
 import io.gossipdiscovery.bridge.internal.consul.ConsulApi;
 import io.gossipdiscovery.bridge.internal.dns.DnsAnswers;
 import io.gossipdiscovery.bridge.internal.dns.DnsServer;
@@ -64,7 +65,7 @@ public final class RunningBridge implements Bridge {
     private final Supplier<Map<String, Long>> linkCounters;
 
     /** Ends the registrations of a party whose token has been removed. */
-    private Consumer<String> revoke = party -> {};
+    private Consumer<TokenChange> revoke = change -> {};
 
     private RunningBridge(
             GossipDiscovery node, BridgeConfig config, Supplier<Map<String, Long>> linkCounters) {
@@ -108,7 +109,7 @@ public final class RunningBridge implements Bridge {
         EurekaApi eureka = new EurekaApi(context, startup);
         InetSocketAddress bound = serveHttp(Api.EUREKA, address, eureka);
         subscriptions.add(eureka.start(security.gate(Api.EUREKA)));
-        revoke = party -> context.loop().execute(() -> eureka.revoke(party));
+        revoke = change -> context.loop().execute(() -> eureka.revoke(change));
         return bound;
     }
 

@@ -180,6 +180,11 @@ public final class RunCommand implements Callable<Integer> {
                     "gossip run cannot be the first process of a container, because a JVM does not reap orphaned processes. Start it under an init process such as tini."
                             + instead);
         }
+        if (shared.environment().containsKey("LISTEN_FDS")) {
+            throw new IllegalArgumentException(
+                    "gossip run cannot pass the sockets of LISTEN_FDS on. Switch socket activation off."
+                            + instead);
+        }
         for (String variable : List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")) {
             if (INTRUSIVE_OPTION.matcher(shared.environment().getOrDefault(variable, "")).find()) {
                 throw new IllegalArgumentException(

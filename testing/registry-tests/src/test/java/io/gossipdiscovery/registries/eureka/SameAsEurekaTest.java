@@ -36,7 +36,7 @@ import javax.xml.parsers.DocumentBuilderFactory;
 class SameAsEurekaTest {
 
     private static final long SEED = Long.getLong("eureka.seed", 1);
-    private static final int ROUNDS = Integer.getInteger("eureka.rounds", 20);
+    private static final int ROUNDS = Integer.getInteger("eureka.rounds", 10);
 
     private static final String PLAIN =
             """

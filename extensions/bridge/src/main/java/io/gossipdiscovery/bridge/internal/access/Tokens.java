@@ -15,11 +15,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -77,10 +76,10 @@ public final class Tokens {
     /**
      * Reads the file again. If it is wrong, logs that once and keeps the present tokens.
      *
-     * @return the names of the parties whose tokens have been removed
+     * @return empty if the tokens are still the same
      */
-    public Set<String> reload() {
-        Map<String, Party> earlier = new HashMap<>(byHash);
+    public Optional<TokenChange> reload() {
+        Map<String, Party> earlier = byHash;
         try {
             String latest = file.readPrivate();
             if (!latest.equals(contents)) {
@@ -98,11 +97,7 @@ public final class Tokens {
             }
             lastProblem = problem;
         }
-        earlier.keySet().removeAll(byHash.keySet());
-        Set<String> removed = new HashSet<>();
-        earlier.values().forEach(it -> removed.add(it.name()));
-        byHash.values().forEach(it -> removed.remove(it.name()));
-        return removed;
+        return earlier == byHash ? Optional.empty() : Optional.of(new TokenChange(earlier, byHash));
     }
 
     private static Map<String, Party> parse(List<String> lines) {
@@ -146,7 +141,7 @@ public final class Tokens {
                 parts.group(1) == null
                         ? ServicePatterns.NONE
                         : new ServicePatterns(List.of(parts.group(1).split(",")));
-        return new Party(name, services, parts.group(2) != null);
+        return new Party(name, hash(token), services, parts.group(2) != null);
     }
 
     /** Does not quote the line, because it has a token. */

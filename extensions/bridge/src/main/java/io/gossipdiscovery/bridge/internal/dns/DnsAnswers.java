@@ -117,9 +117,9 @@ public final class DnsAnswers {
                         node::catalog,
                         catalog -> {
                             zone.update(catalog);
-                            Set<String> all = new HashSet<>();
+                            List<Instance> all = new ArrayList<>();
                             for (String service : RemoteInstances.withUnlisted(catalog)) {
-                                node.route(service).instances().forEach(it -> all.add(it.host()));
+                                all.addAll(node.route(service).instances());
                             }
                             hosts.keep(all, System.nanoTime());
                         },
@@ -258,7 +258,7 @@ public final class DnsAnswers {
         Collections.shuffle(shuffled, ThreadLocalRandom.current());
         Map<InetSocketAddress, Integer> all = new LinkedHashMap<>();
         for (Instance instance : shuffled) {
-            InetAddress address = hosts.get(instance.host(), now);
+            InetAddress address = hosts.get(instance, now);
             if (address != null) {
                 int more = instance.remote().filter(Instance.Remote::isIngress).isPresent() ? 1 : 0;
                 all.merge(

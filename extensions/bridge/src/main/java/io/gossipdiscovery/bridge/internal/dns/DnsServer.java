@@ -157,7 +157,9 @@ public final class DnsServer {
     }
 
     private void accept(Channel channel) {
-        channel.config().setRecvByteBufAllocator(new FixedRecvByteBufAllocator(READ_BYTES));
+        channel.config()
+                .setRecvByteBufAllocator(
+                        new FixedRecvByteBufAllocator(READ_BYTES).maxMessagesPerRead(1));
         Tcp tcp = new Tcp(channel);
         channel.pipeline()
                 .addLast(new LengthFieldBasedFrameDecoder(MAX_QUERY_BYTES, 0, 2, 0, 2), tcp);

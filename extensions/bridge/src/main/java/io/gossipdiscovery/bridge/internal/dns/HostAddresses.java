@@ -1,5 +1,8 @@
 package io.gossipdiscovery.bridge.internal.dns;
 
+import io.gossipdiscovery.bridge.internal.registry.Capacity;
+import io.gossipdiscovery.bridge.internal.runtime.Guarded;
+import io.gossipdiscovery.model.Instance;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.DefaultThreadFactory;
 
@@ -7,12 +10,16 @@ import org.jspecify.annotations.Nullable;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /**
  * Knows one address for the host of each instance. Looks names up in the background, because a
@@ -23,7 +30,10 @@ final class HostAddresses implements AutoCloseable {
     private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /** Maximum number of look-ups at a time. The others wait, at most one for each host. */
-    private static final int MAX_THREADS = 4;
+    private static final int MAX_THREADS = 16;
+
+    /** Maximum number of look-ups at a time for one party, whose names may all hang. */
+    private static final int MAX_PER_PARTY = 4;
 
     /** Finds the address of a name. May block. */
     @FunctionalInterface
@@ -32,6 +42,7 @@ final class HostAddresses implements AutoCloseable {
     }
 
     private final Map<String, Host> hosts = new HashMap<>();
+    private final Map<String, PartyQueue> queues = new HashMap<>();
     private final Resolver resolver;
     private final ThreadPoolExecutor threads =
             new ThreadPoolExecutor(
@@ -43,15 +54,48 @@ final class HostAddresses implements AutoCloseable {
                     new DefaultThreadFactory("gossip-bridge-names", true),
                     new ThreadPoolExecutor.DiscardPolicy());
 
+    /** The look-ups of one party. Thread-safe. */
+    private final class PartyQueue {
+        private final Deque<Host> waiting = new ArrayDeque<>();
+        private int workers;
+
+        synchronized void add(Host host) {
+            waiting.add(host);
+            if (workers < MAX_PER_PARTY) {
+                workers++;
+                threads.execute(this::work);
+            }
+        }
+
+        private void work() {
+            for (Host host = next(); host != null && !threads.isShutdown(); host = next()) {
+                Guarded.task(host).run();
+            }
+        }
+
+        private synchronized @Nullable Host next() {
+            workers -= waiting.isEmpty() ? 1 : 0;
+            return waiting.poll();
+        }
+
+        /** Drops the waiting look-ups of all other hosts, and returns whether the queue is idle. */
+        synchronized boolean retain(Set<String> names) {
+            waiting.removeIf(it -> !names.contains(it.name));
+            return workers == 0;
+        }
+    }
+
     private final class Host implements Runnable {
+        final String party;
         final String name;
         final boolean isName;
         volatile @Nullable InetAddress address;
         volatile boolean isAsked;
         long askedNanos;
 
-        Host(String name, long nowNanos) {
-            this.name = name;
+        Host(Instance instance, long nowNanos) {
+            name = instance.host();
+            party = Capacity.partyOf(instance);
             address = NetUtil.createInetAddressFromIpAddressString(name);
             isName = address == null;
             askedNanos = nowNanos - REFRESH_NANOS;
@@ -61,7 +105,7 @@ final class HostAddresses implements AutoCloseable {
             if (isName && !isAsked && nowNanos - askedNanos >= REFRESH_NANOS) {
                 isAsked = true;
                 askedNanos = nowNanos;
-                threads.execute(this);
+                queues.computeIfAbsent(party, any -> new PartyQueue()).add(this);
             }
         }
 
@@ -84,20 +128,21 @@ final class HostAddresses implements AutoCloseable {
     }
 
     /** Returns the last known address, or null. Begins a look-up if the last one is old. */
-    @Nullable InetAddress get(String name, long nowNanos) {
-        Host host = hosts.computeIfAbsent(name, any -> new Host(name, nowNanos));
+    @Nullable InetAddress get(Instance instance, long nowNanos) {
+        Host host = hosts.computeIfAbsent(instance.host(), any -> new Host(instance, nowNanos));
         InetAddress known = host.address;
         host.refresh(nowNanos);
         return known;
     }
 
-    /** Begins to look up the new ones among these hosts, and forgets all other hosts. */
-    void keep(Set<String> names, long nowNanos) {
-        if (hosts.keySet().retainAll(names)) {
-            threads.getQueue()
-                    .removeIf(it -> it instanceof Host host && !names.contains(host.name));
-        }
-        names.stream().filter(it -> !hosts.containsKey(it)).forEach(it -> get(it, nowNanos));
+    /** Begins to look up the new hosts of these instances, and forgets all other hosts. */
+    void keep(List<Instance> instances, long nowNanos) {
+        Set<String> names = instances.stream().map(Instance::host).collect(Collectors.toSet());
+        hosts.keySet().retainAll(names);
+        queues.values().removeIf(it -> it.retain(names));
+        instances.stream()
+                .filter(it -> !hosts.containsKey(it.host()))
+                .forEach(it -> get(it, nowNanos));
     }
 
     /** Ends the threads. Any thread may call it. */

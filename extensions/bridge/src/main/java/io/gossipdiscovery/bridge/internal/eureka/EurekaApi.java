@@ -3,6 +3,8 @@ package io.gossipdiscovery.bridge.internal.eureka;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.access.Party;
 import io.gossipdiscovery.bridge.internal.access.ServicePatterns;
+import io.gossipdiscovery.bridge.internal.access.TokenChange;
+import io.gossipdiscovery.bridge.internal.consul.Tags;
 import io.gossipdiscovery.bridge.internal.http.AccessCheck;
 import io.gossipdiscovery.bridge.internal.http.Handler;
 import io.gossipdiscovery.bridge.internal.http.Refusal;
@@ -112,17 +114,25 @@ public final class EurekaApi implements Handler {
         listing.refresh();
     }
 
-    /**
-     * Ends the registrations of a party whose token has been removed. Call it on the event loop.
-     */
-    public void revoke(String party) {
-        int count = registry.revoke(party);
+    /** Ends the registrations that the token file no longer permits. Call it on the event loop. */
+    public void revoke(TokenChange change) {
+        int count =
+                registry.revoke(
+                        (it, credential) ->
+                                change.revokes(
+                                        Capacity.partyOf(it),
+                                        credential,
+                                        party -> mayHave(party, it)));
         if (count > 0) {
             log.info(
-                    "The bridge has removed the {} instances of {}, which is no longer in the token file",
-                    count,
-                    party);
+                    "The bridge has removed {} instances that the token file no longer permits",
+                    count);
         }
+    }
+
+    private static boolean mayHave(Party party, Instance instance) {
+        return party.mayRegister().matches(instance.service())
+                && (party.maySetTags() || Tags.of(instance).isEmpty());
     }
 
     @Override
@@ -183,7 +193,7 @@ public final class EurekaApi implements Handler {
             case "apps/2" -> {
                 Instance.Key key = CatalogNames.key(name, path.get(2));
                 EurekaRegistration listed = listing.instance(service, key.id());
-                yield instance(listed != null ? listed : registry.findMember(key), format);
+                yield instance(listed != null ? listed : registry.findUnlisted(key), format);
             }
             case "instances/1" -> instance(listing.instance(null, CatalogNames.id(name)), format);
             case "vips/1" -> listing.vip(EurekaField.VIP, name, format);
@@ -253,7 +263,7 @@ public final class EurekaApi implements Handler {
             throw new Refusal(403, "This token may not register this VIP address.");
         }
         SiteNames.check(node.catalog(), registration);
-        heard(registry.register(registration), request.connection());
+        heard(registry.register(registration), request);
         doubleRegistrations.check(registration);
         return Response.empty(204);
     }
@@ -267,7 +277,7 @@ public final class EurekaApi implements Handler {
         if (lease == null) {
             return notFound();
         }
-        heard(lease, request.connection());
+        heard(lease, request);
         String party = request.party().name();
         if (Party.isToken(party) && !party.equals(Capacity.partyOf(lease.instance()))) {
             // The client has moved to this token, so removing its earlier one must not remove it.
@@ -277,7 +287,9 @@ public final class EurekaApi implements Handler {
         return OK;
     }
 
-    private void heard(Lease lease, Channel connection) {
+    private void heard(Lease lease, Request request) {
+        lease.setCredential(request.party().credential());
+        Channel connection = request.connection();
         if (portMonitor.heard(lease, connection)) {
             connection.closeFuture().addListener(done -> portMonitor.closed(connection));
         }

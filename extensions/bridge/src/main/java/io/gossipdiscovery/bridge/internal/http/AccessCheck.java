@@ -9,6 +9,7 @@ import io.netty.util.NetUtil;
 import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -24,10 +25,13 @@ public final class AccessCheck {
     /** For the port of links. Its handler refuses each POST that lacks the key of a link. */
     public static final AccessCheck KEY_IN_BODY = new AccessCheck(null, false);
 
+    /** With the limit for the connections of strangers, this allows about 170 guesses a second. */
+    static final Duration GUESS_DELAY = Duration.ofSeconds(3);
+
     private final @Nullable Tokens tokens;
     private final boolean checksHost;
 
-    /** An address may send 20 wrong tokens at once, and then one a second. */
+    /** An address may send 20 wrong tokens at once, and then one a second, without a delay. */
     private final RateLimit guesses = new RateLimit(1, 20);
 
     /** The latest pairs of an address and a party whose weak token has come from there. */
@@ -67,32 +71,36 @@ public final class AccessCheck {
         }
         String token = token(request);
         Party party = tokens.find(token);
-        if (!token.isEmpty() && (party == null || Tokens.isWeak(token))) {
-            limitGuesses(address, party, nowNanos);
-        }
         if (party == null) {
+            guesses.spend(
+                    address,
+                    token.isEmpty() || guesses.isExceeded(address, nowNanos) ? 0 : 1,
+                    nowNanos);
             throw new Refusal(
                     401,
                     "Send a token of the bridge's token file: as the password in the URL, as X-Consul-Token or as Bearer.");
+        }
+        if (Tokens.isWeak(token)) {
+            knownClients.put(List.of(address, party.credential()), true);
         }
         return party;
     }
 
     /**
-     * After many wrong tokens, an address no longer learns whether a weak one is right. A token
-     * that has already worked from there keeps working, because a proxy gives many clients one
-     * address.
+     * Returns whether a request must wait for {@link #GUESS_DELAY}, because its address has sent
+     * many wrong tokens. A right but weak token waits too, the first time, or the delay would
+     * reveal the answer. It is not refused, because a proxy gives good and bad clients one address.
      */
-    private void limitGuesses(String address, @Nullable Party party, long nowNanos) {
-        boolean isKnown = party != null && knownClients.containsKey(List.of(address, party.name()));
-        if (!isKnown && guesses.isExceeded(address, nowNanos)) {
-            throw new Refusal(429, "This address has sent too many wrong tokens. Try again later.");
+    boolean mustDelay(Request request, long nowNanos) {
+        String address = Request.addressOf(request.connection());
+        String token = token(request);
+        if (tokens == null || token.isEmpty() || !guesses.isExceeded(address, nowNanos)) {
+            return false;
         }
-        if (party == null) {
-            guesses.spend(address, 1, nowNanos);
-        } else {
-            knownClients.put(List.of(address, party.name()), true);
-        }
+        Party party = tokens.find(token);
+        return party == null
+                || Tokens.isWeak(token)
+                        && !knownClients.containsKey(List.of(address, party.credential()));
     }
 
     /** Returns whether some client could register an instance that has all of these names. */

@@ -3,9 +3,15 @@ package io.gossipdiscovery.bridge.internal.http;
 import com.sun.management.UnixOperatingSystemMXBean;
 
 import io.gossipdiscovery.bridge.internal.runtime.FairLimit;
+import io.gossipdiscovery.model.Subscription;
 
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /**
  * Shares the connections, the memory and the time of a server among its parties. At a limit, the
@@ -60,19 +66,43 @@ public final class Connections {
     final Limits limits;
     final FairLimit<HttpConnection> open;
     final FairLimit<HttpConnection> strangers;
-    final FairLimit<HttpConnection> unsentBytes;
+
     final FairQueue work = new FairQueue(System::nanoTime);
+
+    private final FairLimit<Unsent> unsentBytes;
+    private final Map<Unsent, Set<HttpConnection>> readers = new HashMap<>();
+
+    /** The body of an answer, compared by identity. Clients that fetch the same list share one. */
+    private record Unsent(String party, Object body) {}
 
     public Connections(Limits limits) {
         this.limits = limits;
         open = new FairLimit<>(limits.connections, HttpConnection::drop);
         strangers = new FairLimit<>(limits.strangers, HttpConnection::drop);
-        unsentBytes = new FairLimit<>(limits.unsentBytes, HttpConnection::drop);
+        unsentBytes =
+                new FairLimit<>(
+                        limits.unsentBytes,
+                        it ->
+                                List.copyOf(readers.getOrDefault(it, Set.of()))
+                                        .forEach(HttpConnection::drop));
+    }
+
+    /** Counts the body of an answer that a client has not read yet, until the result is closed. */
+    Subscription answerWaits(String party, HttpConnection connection, byte[] body) {
+        Unsent unsent = new Unsent(party, body);
+        Set<HttpConnection> all = readers.computeIfAbsent(unsent, any -> new HashSet<>());
+        all.add(connection);
+        unsentBytes.put(party, unsent, body.length);
+        return () -> {
+            if (all.remove(connection) && all.isEmpty()) {
+                readers.remove(unsent);
+                unsentBytes.remove(unsent);
+            }
+        };
     }
 
     void closed(HttpConnection connection) {
         open.remove(connection);
         strangers.remove(connection);
-        unsentBytes.remove(connection);
     }
 }

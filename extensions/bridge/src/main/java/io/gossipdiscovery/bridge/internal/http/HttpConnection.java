@@ -14,9 +14,11 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.WriteBufferWaterMark;
 import io.netty.handler.codec.TooLongFrameException;
-import io.netty.handler.codec.http.DefaultFullHttpResponse;
-import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.DefaultHttpResponse;
+import io.netty.handler.codec.http.DefaultLastHttpContent;
+import io.netty.handler.codec.http.HttpChunkedInput;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
@@ -28,11 +30,14 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.stream.ChunkedStream;
+import io.netty.handler.stream.ChunkedWriteHandler;
 import io.netty.util.ReferenceCountUtil;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Duration;
@@ -65,6 +70,9 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
 
     /** The decoder keeps the buffer of its longest line, which has at most this size. */
     private static final int MAX_KEPT_BYTES = 16 * 1024;
+
+    /** A larger answer is written in parts of this size, because Netty copies what it is given. */
+    private static final int CHUNK_BYTES = 16 * 1024;
 
     private enum State {
         IDLE,
@@ -126,7 +134,10 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
                         new FirstBytes(),
                         new HttpServerCodec(),
                         new HttpServerExpectContinueHandler(),
+                        new ChunkedWriteHandler(),
                         this);
+        channel.config()
+                .setWriteBufferWaterMark(new WriteBufferWaterMark(CHUNK_BYTES / 2, CHUNK_BYTES));
         closeAfter(connections.limits.requestTime());
         channel.closeFuture().addListener(closed -> closed());
         attributeTo(null);
@@ -241,13 +252,24 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
             body = new ByteArrayOutputStream(0);
             state = State.ANSWERING;
 
-            answer(complete, bytes);
+            cancelTimeout(); // a handler limits its own waits
+            if (gate.mustDelay(complete, System.nanoTime())) {
+                timeout =
+                        channel.eventLoop()
+                                .schedule(
+                                        () -> answer(complete, bytes),
+                                        AccessCheck.GUESS_DELAY.toMillis(),
+                                        TimeUnit.MILLISECONDS);
+                counters.add(Count.HTTP_THROTTLED);
+                attributeTo(null);
+            } else {
+                answer(complete, bytes);
+            }
         }
     }
 
     private void answer(Request complete, byte[] bytes) {
         boolean isKept = HttpUtil.isKeepAlive(complete.head());
-        cancelTimeout(); // a handler limits its own waits
         try {
             Party client = gate.admit(complete, System.nanoTime());
             if (client != Party.STRANGER) {
@@ -294,11 +316,9 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
 
     private void send(Response response, boolean isKept) {
         count(response.status());
-        FullHttpResponse message =
-                new DefaultFullHttpResponse(
-                        HttpVersion.HTTP_1_1,
-                        HttpResponseStatus.valueOf(response.status()),
-                        Unpooled.wrappedBuffer(response.body()));
+        var message =
+                new DefaultHttpResponse(
+                        HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(response.status()));
         response.headers().forEach(message.headers()::set);
         message.headers().set("Content-Length", response.body().length);
         message.headers().set("X-Content-Type-Options", "nosniff");
@@ -308,16 +328,26 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
         boolean isLast = !isKept || state == State.CLOSING;
         message.headers().set("Connection", isLast ? "close" : "keep-alive");
         answer = null;
-        ChannelFuture written = channel.writeAndFlush(message);
+        channel.write(message);
+        ChannelFuture written = channel.writeAndFlush(contentOf(response.body()));
         if (!written.isDone()) {
             closeAfter(connections.limits.answerTime());
-            connections.unsentBytes.put(account(), this, response.body().length);
+            keptBytes = Math.max(keptBytes, Math.min(CHUNK_BYTES, response.body().length));
+            countMemory();
+            Subscription unsent = connections.answerWaits(account(), this, response.body());
+            written.addListener(done -> unsent.close());
         }
         written.addListener(done -> sent(done.isSuccess() && !isLast));
     }
 
+    private static Object contentOf(byte[] body) {
+        return body.length <= CHUNK_BYTES
+                ? new DefaultLastHttpContent(Unpooled.wrappedBuffer(body))
+                : new HttpChunkedInput(
+                        new ChunkedStream(new ByteArrayInputStream(body), CHUNK_BYTES));
+    }
+
     private void sent(boolean isKept) {
-        connections.unsentBytes.remove(this);
         if (isKept && state == State.ANSWERING) {
             state = State.IDLE;
             closeAfter(connections.limits.idleTime());
@@ -334,8 +364,7 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
         counters.add(Count.HTTP_REQUESTS);
         if (status == 401 || status == 403) {
             counters.add(Count.HTTP_DENIED);
-        } else if (status == 429) {
-            counters.add(Count.HTTP_THROTTLED);
+
         } else if (status >= 400 && status < 500 && status != 404 || status == 501) {
             counters.add(Count.HTTP_INVALID);
         }

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Tells the {@link Registry} what other nodes do. Not thread-safe. */
@@ -26,6 +27,8 @@ public final class ClusterRegistrations {
 
     private final ClusterNode node;
 
+    private @Nullable Catalog indexed;
+    private Map<Instance.Key, CatalogEntry> index = Map.of();
     private Set<NodeId> otherHolders = Set.of();
 
     ClusterRegistrations(ClusterNode node) {
@@ -95,14 +98,21 @@ public final class ClusterRegistrations {
 
     /** Returns a client's instance, if the catalog has it from another bridge. */
     @Nullable Instance heldByOthers(Instance.Key key) {
-        for (CatalogEntry entry : node.catalog().all(key.service())) {
-            if (entry.instance().id().equals(key.id())
-                    && EurekaRegistration.isMarked(entry)
-                    && !entry.node().equals(node.self())) {
-                return entry.instance();
-            }
+        return client(key)
+                .filter(it -> !it.node().equals(node.self()))
+                .map(CatalogEntry::instance)
+                .orElse(null);
+    }
+
+    /** Uses an index, because the registry asks about each of its leases in turn. */
+    Optional<CatalogEntry> client(Instance.Key key) {
+        Catalog catalog = node.catalog();
+        if (catalog != indexed) {
+            index = new HashMap<>();
+            clients(catalog).forEach(it -> index.put(it.instance().key(), it));
+            indexed = catalog;
         }
-        return null;
+        return Optional.ofNullable(index.get(key));
     }
 
     /**
@@ -132,21 +142,15 @@ public final class ClusterRegistrations {
 
     /** Returns whether another bridge holds a client whose heartbeats are not overdue there. */
     boolean isRenewedElsewhere(Instance.Key key) {
-        return clients(key.service()).stream()
-                .filter(it -> it.instance().id().equals(key.id()) && !it.node().equals(node.self()))
-                .anyMatch(
-                        it ->
-                                !it.isOrphan()
-                                        && it.hold().orElseThrow().holding() == Holding.ELSEWHERE);
+        return client(key)
+                .filter(it -> !it.node().equals(node.self()) && !it.isOrphan())
+                .filter(it -> it.hold().orElseThrow().holding() == Holding.ELSEWHERE)
+                .isPresent();
     }
 
     /** Returns whether any bridge vouches for a client. */
     boolean isVouchedFor(Instance.Key key) {
-        return clients(key.service()).stream()
-                .anyMatch(
-                        it ->
-                                it.instance().id().equals(key.id())
-                                        && it.status() == MemberStatus.ALIVE);
+        return client(key).filter(it -> it.status() == MemberStatus.ALIVE).isPresent();
     }
 
     /** Returns whether a client has the library too, and so is listed already. */

@@ -39,6 +39,9 @@ public final class Lease {
 
     boolean isEnded;
 
+    /** The credential with which the client has last spoken to this bridge, or an empty text. */
+    String credential = "";
+
     private Instance packed;
     private long durationSeconds;
     private long endSeconds;
@@ -65,6 +68,10 @@ public final class Lease {
     /** Returns the instance as the node holds it. */
     public Instance instance() {
         return packed;
+    }
+
+    public void setCredential(String credential) {
+        this.credential = credential;
     }
 
     void update(EurekaRegistration registration, Instance next) {

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -223,14 +224,24 @@ public final class Registry {
         }
     }
 
-    /** Removes the registrations of a party from all bridges, and returns their number. */
-    public int revoke(String party) {
+    /**
+     * Removes registrations from all bridges, and returns their number.
+     *
+     * @param isRevoked gets each instance, with its client's credential if this bridge knows that
+     */
+    public int revoke(BiPredicate<Instance, String> isRevoked) {
         List<Instance.Key> keys =
                 Stream.concat(
                                 leases.values().stream().map(Lease::instance),
                                 ClusterRegistrations.clients(node.catalog()).stream()
                                         .map(CatalogEntry::instance))
-                        .filter(it -> Capacity.partyOf(it).equals(party))
+                        .filter(
+                                it ->
+                                        isRevoked.test(
+                                                it,
+                                                leases.containsKey(it.key())
+                                                        ? leases.get(it.key()).credential
+                                                        : ""))
                         .map(Instance::key)
                         .distinct()
                         .toList();
@@ -245,6 +256,14 @@ public final class Registry {
         Instance known =
                 lease != null && isCurrent(lease) ? lease.instance() : cluster.heldByOthers(key);
         return known == null ? null : unpack(known);
+    }
+
+    /**
+     * Returns a registration that is hidden by its member, or is so new that the catalog lacks it.
+     */
+    public @Nullable EurekaRegistration findUnlisted(Instance.Key key) {
+        boolean isNew = node.held().get(key).isPresent() && cluster.client(key).isEmpty();
+        return isNew ? find(key) : findMember(key);
     }
 
     /** Returns the registration of a client that is listed as a member instead. */

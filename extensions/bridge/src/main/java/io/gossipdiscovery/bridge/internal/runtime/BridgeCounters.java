@@ -32,7 +32,7 @@ public final class BridgeCounters {
         HTTP_INVALID,
         /** Requests without the right token, or from a web page. */
         HTTP_DENIED,
-        /** Requests from an address that had sent too many wrong tokens. */
+        /** Requests that were delayed, because their address had sent too many wrong tokens. */
         HTTP_THROTTLED,
         /** Connections that were closed at a limit. */
         HTTP_DROPPED,

@@ -9,6 +9,7 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.ServerChannelRecvByteBufAllocator;
 import io.netty.channel.SingleThreadEventLoop;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.NetUtil;
@@ -24,6 +25,13 @@ import java.util.function.Consumer;
 
 /** Opens the ports of a bridge. They close with its event loop. Do not call it on that loop. */
 public final class ServerPorts {
+    /**
+     * The connections that are accepted in one turn of the event loop. The kernel's queue knows no
+     * parties, so it should stay short. The number is below the limit for strangers, so each
+     * connection is read before newer ones can displace it.
+     */
+    private static final int ACCEPTS_AT_ONCE = 128;
+
     private ServerPorts() {}
 
     /**
@@ -79,12 +87,17 @@ public final class ServerPorts {
     }
 
     /** Begins to listen by TCP. */
+    @SuppressWarnings("deprecation") // Netty 4.1 lacks the new name of the option
     public static ChannelFuture bind(
             InetSocketAddress address, EventLoop loop, Consumer<Channel> accepted) {
         ServerBootstrap server =
                 new ServerBootstrap()
                         .group(loop)
                         .channel(NioServerSocketChannel.class)
+                        .option(
+                                ChannelOption.RCVBUF_ALLOCATOR,
+                                new ServerChannelRecvByteBufAllocator()
+                                        .maxMessagesPerRead(ACCEPTS_AT_ONCE))
                         .childOption(ChannelOption.TCP_NODELAY, true)
                         .childHandler(
                                 new ChannelInitializer<>() {

@@ -3,19 +3,23 @@ package io.gossipdiscovery.bridge.internal.dns;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
+import io.gossipdiscovery.model.Instance;
+
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
-import java.util.Set;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 
 class HostAddressesTest {
+    private static final Instance DB = Instance.of("db", "1", "db", 80);
     private static final long MINUTE = Duration.ofMinutes(1).toNanos();
 
     /** What the next look-ups find. An empty text is a failure. Without one, a look-up hangs. */
@@ -54,29 +58,45 @@ class HostAddressesTest {
 
     @Test
     void anAddressStaysUntilALookUpFindsAnother() {
-        hosts.keep(Set.of("db"), 0);
+        hosts.keep(List.of(DB), 0);
         await(() -> lookUps.get() == 1);
-        assertThat(hosts.get("db", 0)).isNull();
+        assertThat(hosts.get(DB, 0)).isNull();
 
         results.add("127.0.0.2");
-        await(() -> hosts.get("db", 0) != null);
+        await(() -> hosts.get(DB, 0) != null);
         results.add("");
-        await(() -> hosts.get("db", MINUTE) != null && lookUps.get() == 2);
-        await(() -> hosts.get("db", 2 * MINUTE) != null && lookUps.get() == 3);
-        assertThat(hosts.get("db", 2 * MINUTE).getHostAddress()).isEqualTo("127.0.0.2");
+        await(() -> hosts.get(DB, MINUTE) != null && lookUps.get() == 2);
+        await(() -> hosts.get(DB, 2 * MINUTE) != null && lookUps.get() == 3);
+        assertThat(hosts.get(DB, 2 * MINUTE).getHostAddress()).isEqualTo("127.0.0.2");
 
         results.add("127.0.0.3");
-        await(() -> hosts.get("db", 2 * MINUTE).getHostAddress().equals("127.0.0.3"));
+        await(() -> hosts.get(DB, 2 * MINUTE).getHostAddress().equals("127.0.0.3"));
         assertThat(lookUps).hasValue(3);
     }
 
     @Test
     void aHostWithoutInstancesIsForgotten() {
         results.add("127.0.0.2");
-        await(() -> hosts.get("db", 0) != null);
+        await(() -> hosts.get(DB, 0) != null);
 
-        hosts.keep(Set.of(), 0);
+        hosts.keep(List.of(), 0);
 
-        assertThat(hosts.get("db", 0)).isNull();
+        assertThat(hosts.get(DB, 0)).isNull();
+    }
+
+    @Test
+    void namesThatHangDelayOnlyTheirOwnParty() {
+        Instance imported = DB.withRemote(new Instance.Remote("us", true, false, 0));
+        try (var some =
+                new HostAddresses(
+                        name ->
+                                name.equals("db")
+                                        ? InetAddress.getLoopbackAddress()
+                                        : find(name))) {
+            some.keep(
+                    IntStream.range(0, 100).mapToObj(i -> imported.withHost("h" + i)).toList(), 0);
+
+            await(() -> some.get(DB, 0) != null);
+        }
     }
 }

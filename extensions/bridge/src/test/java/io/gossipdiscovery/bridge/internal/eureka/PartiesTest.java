@@ -11,6 +11,7 @@ import io.gossipdiscovery.bridge.Bridge;
 import io.gossipdiscovery.bridge.BridgeConfig;
 import io.gossipdiscovery.bridge.internal.consul.Tags;
 import io.gossipdiscovery.bridge.internal.registry.Nodes;
+import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spi.BackgroundLog;
 
 import org.junit.jupiter.api.AfterEach;
@@ -24,7 +25,6 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 
 /** Tests what a token may do at a real bridge, and what an operator sees of it. */
@@ -97,14 +97,24 @@ class PartiesTest {
     }
 
     @Test
-    void guessingIsLimitedButLocksNoKnownClientOut() {
-        assertThat(register("p@ss", "legacy", 1)).isEqualTo(204);
+    void aReplacedPasswordAndAWithdrawnRightEndRegistrationsToo() throws IOException {
+        register("p@ss", "legacy", 1);
+        register(ORDERS, "orders", 2);
+        register(STOCK, "stock", 3);
+        assertThat(node.held().all()).hasSize(3);
 
-        await().pollInterval(Duration.ofMillis(1))
-                .until(() -> register("guess", "legacy", 1) == 429);
+        Files.write(
+                tokens,
+                List.of(
+                        STOCK + " register stock",
+                        ORDERS + " register orders",
+                        "new register legacy"));
 
-        assertThat(register("p@ss", "legacy", 1)).isEqualTo(204);
-        assertThat(register(STOCK, "stock", 1)).isEqualTo(204);
+        await().untilAsserted(
+                        () ->
+                                assertThat(node.held().all())
+                                        .extracting(Instance::service)
+                                        .containsExactly("stock"));
     }
 
     @Test

@@ -191,21 +191,23 @@ class HttpConnectionTest {
 
     @Test
     void unreadAnswersHaveALimitOfBytesAndOfTime() {
-        List<EmbeddedChannel> deaf = List.of(connect(), connect());
-        for (EmbeddedChannel client : deaf) {
-            client.pipeline()
-                    .addFirst(
-                            new ChannelOutboundHandlerAdapter() {
-                                @Override
-                                public void flush(ChannelHandlerContext context) {}
-                            });
-            send(client, GET);
-        }
+        List<EmbeddedChannel> deaf = List.of(connectWithoutReading(), connectWithoutReading());
+        deaf.forEach(it -> send(it, GET));
         assertThat(deaf).extracting(EmbeddedChannel::isOpen).containsExactly(false, true);
 
         pass(deaf.get(1), 31);
 
         assertThat(deaf.get(1).isOpen()).isFalse();
+    }
+
+    @Test
+    void clientsThatWaitForTheSameAnswerCountItOnce() {
+        later.complete(Response.text(200, "x".repeat(1000)));
+        List<EmbeddedChannel> deaf = List.of(connectWithoutReading(), connectWithoutReading());
+
+        deaf.forEach(it -> send(it, "GET /later HTTP/1.1\r\n\r\n"));
+
+        assertThat(deaf).allMatch(EmbeddedChannel::isOpen);
     }
 
     @Test
@@ -227,6 +229,17 @@ class HttpConnectionTest {
             client.close();
         }
         assertThat(handled).hasSizeGreaterThan(500);
+    }
+
+    private EmbeddedChannel connectWithoutReading() {
+        EmbeddedChannel client = connect();
+        client.pipeline()
+                .addFirst(
+                        new ChannelOutboundHandlerAdapter() {
+                            @Override
+                            public void flush(ChannelHandlerContext context) {}
+                        });
+        return client;
     }
 
     private EmbeddedChannel connect() {
