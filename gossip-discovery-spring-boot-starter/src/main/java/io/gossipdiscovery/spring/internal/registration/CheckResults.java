@@ -14,19 +14,38 @@ import io.gossipdiscovery.model.InstanceStatus;
  */
 final class CheckResults {
 
-    /** A check that takes this many seconds has failed, whatever its result. */
+    /**
+     * A check that takes this many seconds is given up, whatever its result, and the next one
+     * begins.
+     */
     static final int TIMEOUT_SECONDS = 5;
 
     /** The seconds after the last passed check from which the instance gets no calls at all. */
     static final int GRACE_SECONDS = 10;
 
+    /**
+     * The grace period if checks give no result. A platform's five probes then each take their full
+     * timeout.
+     */
+    static final int HANGING_GRACE_SECONDS = 5 * TIMEOUT_SECONDS;
+
     private long seconds = GRACE_SECONDS;
+    private long nextCheckAt;
     private long passedAt;
     private InstanceStatus latest = InstanceStatus.STARTING;
 
     /** Lets one second pass. */
     void tick() {
         seconds++;
+    }
+
+    /** Returns whether a check should begin now, and if so, records that it has. */
+    boolean startCheck() {
+        boolean isDue = seconds >= nextCheckAt;
+        if (isDue) {
+            nextCheckAt = seconds + TIMEOUT_SECONDS;
+        }
+        return isDue;
     }
 
     long now() {
@@ -39,8 +58,11 @@ final class CheckResults {
      * @param startedAt the value of {@link #now} when the check began
      */
     void add(InstanceStatus result, long startedAt) {
-        boolean isLate = seconds - startedAt >= TIMEOUT_SECONDS;
-        latest = result == InstanceStatus.UP && isLate ? InstanceStatus.DOWN : result;
+        if (seconds - startedAt >= TIMEOUT_SECONDS) {
+            return;
+        }
+        nextCheckAt = seconds;
+        latest = result;
         if (latest == InstanceStatus.UP) {
             passedAt = seconds;
         }
@@ -50,6 +72,11 @@ final class CheckResults {
         if (seconds - passedAt < GRACE_SECONDS) {
             return latest == InstanceStatus.UP ? InstanceStatus.UP : InstanceStatus.DRAINING;
         }
-        return latest == InstanceStatus.UP ? InstanceStatus.DOWN : latest; // the check may hang
+        if (latest != InstanceStatus.UP) {
+            return latest;
+        }
+        return seconds - passedAt < HANGING_GRACE_SECONDS
+                ? InstanceStatus.DRAINING
+                : InstanceStatus.DOWN;
     }
 }

@@ -10,8 +10,10 @@ import org.springframework.context.SmartLifecycle;
 
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Runs a check once a second, and withholds calls from this application while it does not pass.
@@ -21,6 +23,10 @@ public abstract class StatusCheck implements SmartLifecycle {
 
     private static final Logger log = BackgroundLog.getLogger(StatusCheck.class);
 
+    /** The number of checks that may hang at the same time. At the limit, no further one begins. */
+    private static final int MAX_HANGING = 64;
+
+    private final AtomicBoolean hasThrown = new AtomicBoolean();
     private final GossipAutoServiceRegistration registration;
     private final String subject;
     private volatile @Nullable Run run;
@@ -72,9 +78,13 @@ public abstract class StatusCheck implements SmartLifecycle {
         return run != null;
     }
 
-    /** The checks between a start and a stop. A separate timer notices a check that hangs. */
+    /**
+     * The checks between a start and a stop. One check that hangs, for example on a stale
+     * connection, does not stop the next.
+     */
     private final class Run {
-        private final ScheduledExecutorService checker = DaemonThreads.named("gossip-status-check");
+        private final ExecutorService checker =
+                DaemonThreads.withoutQueue("gossip-status-check", MAX_HANGING);
         private final ScheduledExecutorService timer = DaemonThreads.named("gossip-status-timer");
         private final CountDownLatch firstResult = new CountDownLatch(1);
         private final CheckResults results = new CheckResults();
@@ -82,8 +92,7 @@ public abstract class StatusCheck implements SmartLifecycle {
 
         void begin() {
             registration.setCheckResult(StatusCheck.this, published);
-            checker.scheduleWithFixedDelay(this::checkOnce, 0, 1, TimeUnit.SECONDS);
-            timer.scheduleWithFixedDelay(() -> update(results::tick), 1, 1, TimeUnit.SECONDS);
+            timer.scheduleWithFixedDelay(() -> update(this::tick), 0, 1, TimeUnit.SECONDS);
             try {
                 firstResult.await(CheckResults.TIMEOUT_SECONDS, TimeUnit.SECONDS);
             } catch (InterruptedException e) {
@@ -96,8 +105,15 @@ public abstract class StatusCheck implements SmartLifecycle {
             timer.shutdownNow();
         }
 
-        private void checkOnce() {
-            long startedAt = now();
+        private void tick() {
+            results.tick();
+            long now = results.now();
+            if (results.startCheck()) {
+                checker.execute(() -> checkOnce(now));
+            }
+        }
+
+        private void checkOnce(long startedAt) {
             Optional<InstanceStatus> result = checkSafely();
             update(() -> results.add(result.orElse(InstanceStatus.UP), startedAt));
             firstResult.countDown();
@@ -110,13 +126,14 @@ public abstract class StatusCheck implements SmartLifecycle {
             try {
                 return check();
             } catch (RuntimeException | Error e) { // a health indicator may throw anything
-                log.debug("The check of the {} has failed", subject, e);
+                if (!checker.isShutdown() && !hasThrown.getAndSet(true)) {
+                    log.warn(
+                            "The check of the {} has thrown an exception, so this instance loses its calls. It runs outside of any request. To check another group or none, set gossip.discovery.registration.health-group",
+                            subject,
+                            e);
+                }
                 return Optional.of(InstanceStatus.DOWN);
             }
-        }
-
-        private synchronized long now() {
-            return results.now();
         }
 
         private synchronized void update(Runnable change) {

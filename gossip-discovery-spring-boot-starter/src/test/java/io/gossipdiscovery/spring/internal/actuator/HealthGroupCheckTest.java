@@ -26,8 +26,11 @@ import org.springframework.web.client.RestClient;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
 /** The health group of {@code registration.health-group} in a running application. */
@@ -90,6 +93,20 @@ class HealthGroupCheckTest {
         assertThat(probePasses).isEqualTo(isReady);
         assertThat(context.getBean(GossipRegistration.class).instance().status())
                 .isEqualTo(isReady ? InstanceStatus.UP : InstanceStatus.DOWN);
+    }
+
+    @Test
+    void aCheckThatNeverEndsDoesNotStopTheNextOne() {
+        ConfigurableApplicationContext context = start("test.health=DOWN");
+        Database database = context.getBean(Database.class);
+        CompletableFuture<Void> stale = new CompletableFuture<>();
+        database.nextConnection.set(stale);
+        await().atMost(LIMIT).until(() -> database.nextConnection.get() == null);
+
+        database.status = Status.UP;
+
+        awaitStatus(context, InstanceStatus.UP);
+        stale.complete(null);
     }
 
     @Test
@@ -163,6 +180,8 @@ class HealthGroupCheckTest {
     }
 
     static final class Database implements HealthIndicator {
+        private final AtomicReference<CompletableFuture<Void>> nextConnection =
+                new AtomicReference<>();
         private volatile Status status;
 
         Database(String status) {
@@ -171,6 +190,7 @@ class HealthGroupCheckTest {
 
         @Override
         public Health health() {
+            Optional.ofNullable(nextConnection.getAndSet(null)).ifPresent(CompletableFuture::join);
             return Health.status(status).build();
         }
     }

@@ -39,6 +39,8 @@ class CheckResultsTest {
         long startedAt = results.now();
 
         pass(CheckResults.GRACE_SECONDS);
+        assertThat(results.status()).isEqualTo(DRAINING);
+        pass(CheckResults.HANGING_GRACE_SECONDS - CheckResults.GRACE_SECONDS);
         assertThat(results.status()).isEqualTo(DOWN);
         results.add(UP, startedAt);
         assertThat(results.status()).isEqualTo(DOWN);
