@@ -17,6 +17,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.DatagramPacket;
@@ -44,6 +45,14 @@ public final class DnsServer {
 
     /** Maximum bytes that are read from a connection before the others get their turn. */
     private static final int READ_BYTES = 512;
+
+    /**
+     * A full socket drops the queries of all clients alike, so it gets a large buffer that is
+     * emptied quickly.
+     */
+    private static final int UDP_BUFFER_BYTES = 4 << 20;
+
+    private static final int UDP_READS_AT_ONCE = 256;
 
     /** Maximum number of free UDP ports that are tried until one is free for TCP, too. */
     private static final int MAX_ATTEMPTS = 20;
@@ -85,12 +94,18 @@ public final class DnsServer {
     }
 
     /** Opens both ports and returns their address. Do not call it on the event loop. */
+    @SuppressWarnings("deprecation") // Netty 4.1 lacks the new name of an option
     public InetSocketAddress listen(InetSocketAddress address) {
         for (int attempt = 1; ; attempt++) {
             ChannelFuture udp =
                     new Bootstrap()
                             .group(context.loop())
                             .channel(NioDatagramChannel.class)
+                            .option(ChannelOption.SO_RCVBUF, UDP_BUFFER_BYTES)
+                            .option(
+                                    ChannelOption.RCVBUF_ALLOCATOR,
+                                    new FixedRecvByteBufAllocator(MAX_QUERY_BYTES)
+                                            .maxMessagesPerRead(UDP_READS_AT_ONCE))
                             .handler(new Udp())
                             .bind(address);
             InetSocketAddress bound = ServerPorts.await(Api.DNS, address, udp);

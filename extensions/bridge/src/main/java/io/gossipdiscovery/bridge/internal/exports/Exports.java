@@ -101,6 +101,7 @@ final class Exports {
     private Cached build(Catalog catalog, List<String> names, List<Route> routes) {
         List<InstanceGroups.Entry> entries = new ArrayList<>();
         List<String> tooLarge = new ArrayList<>();
+        List<Map.Entry<String, Service>> bySize = new ArrayList<>();
         int bytes = 0;
         for (int i = 0; i < names.size(); i++) {
             Service service = services.get(names.get(i));
@@ -108,15 +109,28 @@ final class Exports {
                 service = encode(routes.get(i));
                 services.put(names.get(i), service);
             }
+            bySize.add(Map.entry(names.get(i), service));
+        }
+        // The largest services are left out first, so that one that grows cannot push the others
+        // out.
+        bySize.sort(Comparator.comparingDouble(it -> partOfLink(it.getValue())));
+        for (Map.Entry<String, Service> named : bySize) {
+            Service service = named.getValue();
             if (entries.size() + service.entries.size() > InstanceGroups.MAX_INSTANCES
                     || bytes + service.bytes > InstanceGroups.MAX_BYTES) {
-                tooLarge.add(names.get(i));
+                tooLarge.add(named.getKey());
             } else {
                 entries.addAll(service.entries);
                 bytes += service.bytes;
             }
         }
         return new Cached(catalog, routes, InstanceGroups.of(entries), tooLarge);
+    }
+
+    private static double partOfLink(Service service) {
+        return Math.max(
+                (double) service.entries.size() / InstanceGroups.MAX_INSTANCES,
+                (double) service.bytes / InstanceGroups.MAX_BYTES);
     }
 
     private Service encode(Route route) {

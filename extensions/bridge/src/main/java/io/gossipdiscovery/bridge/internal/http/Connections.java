@@ -55,7 +55,7 @@ public final class Connections {
             int connections = (int) (files > 0 ? Math.min(byHeap, files / 2) : byHeap);
             return new Limits(
                     connections,
-                    Math.min(512, connections / 4),
+                    Math.min(1024, connections / 4),
                     16 << 20,
                     Duration.ofSeconds(10),
                     Duration.ofSeconds(30),

@@ -123,8 +123,24 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
      * Begins to serve the channel with TLS. The handshake waits for its turn, as a request does.
      */
     public void start(SslContext tls) {
-        channel.pipeline().addLast(tls.newHandler(channel.alloc(), this::enqueue));
+        SslHandler handler = tls.newHandler(channel.alloc(), this::enqueueHandshake);
+        handler.setHandshakeTimeoutMillis(0); // the time limit of the first request covers it
+        channel.pipeline().addLast(handler);
         start();
+    }
+
+    /** The time for which a handshake waits for the server does not count against the client. */
+    private void enqueueHandshake(Runnable step) {
+        if (state != State.IDLE) {
+            enqueue(step);
+            return;
+        }
+        cancelTimeout();
+        enqueue(
+                () -> {
+                    closeAfter(connections.limits.requestTime());
+                    step.run();
+                });
     }
 
     /** Begins to serve the channel. */

@@ -74,16 +74,24 @@ final class ImportQuota {
         return new Share(imports, leftOut);
     }
 
-    /** Returns the services that would fit if the node held nothing else. */
+    /**
+     * Returns the services that would fit if the node held nothing else. The largest ones are left
+     * out first.
+     */
     private static Map<String, List<Instance>> fitAlone(
             Map<String, List<Instance>> services, double room) {
         Map<String, List<Instance>> fitting = new LinkedHashMap<>();
-        double left = room;
-        for (Map.Entry<String, List<Instance>> it : services.entrySet()) {
-            double size = sizeOf(it.getValue());
-            if (size <= left) {
-                fitting.put(it.getKey(), new ArrayList<>(it.getValue()));
-                left -= size;
+        services.forEach((name, instances) -> fitting.put(name, new ArrayList<>(instances)));
+        List<Map.Entry<String, Double>> bySize =
+                services.entrySet().stream()
+                        .map(it -> Map.entry(it.getKey(), sizeOf(it.getValue())))
+                        .sorted(Map.Entry.comparingByValue())
+                        .toList();
+        double total = 0;
+        for (Map.Entry<String, Double> service : bySize) {
+            total += service.getValue();
+            if (total > room) {
+                fitting.remove(service.getKey());
             }
         }
         return fitting;

@@ -41,13 +41,13 @@ class ImportQuotaTest {
     }
 
     @Test
-    void theLastServicesAreLeftOutFirst() {
+    void aServiceThatGrowsTooLargePushesNoOtherOut() {
         ImportQuota.Share before = divide("us", Set.of(), 1000, 500, 500);
         ImportQuota.Share after = divide("us", before.imports().keySet(), 1100, 500, 500);
 
         assertThat(before.leftOut()).isEmpty();
-        assertThat(after.leftOut()).containsExactly("s2");
-        assertThat(after.imports()).hasSize(1600);
+        assertThat(after.leftOut()).containsExactly("s0");
+        assertThat(after.imports()).hasSize(1000);
     }
 
     @Test
