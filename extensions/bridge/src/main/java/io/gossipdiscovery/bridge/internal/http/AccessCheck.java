@@ -25,7 +25,10 @@ public final class AccessCheck {
     /** For the port of links. Its handler refuses each POST that lacks the key of a link. */
     public static final AccessCheck KEY_IN_BODY = new AccessCheck(null, false);
 
-    /** With the limit for the connections of strangers, this allows about 340 guesses a second. */
+    /**
+     * With the limit for the connections of strangers, this allows about 340 guesses a second. It
+     * does not protect a weak token from an address that has already sent that token.
+     */
     static final Duration GUESS_DELAY = Duration.ofSeconds(3);
 
     private final @Nullable Tokens tokens;
@@ -130,8 +133,8 @@ public final class AccessCheck {
             return password(authorization[1]);
         }
         if (authorization.length == 1 && !authorization[0].isEmpty()) {
-            return authorization[
-                    0]; // the http_sd_configs of older Prometheus versions omit the scheme
+            // The http_sd_configs of older Prometheus versions omit the scheme.
+            return authorization[0];
         }
         String parameter = request.parameter("token");
         return parameter == null ? "" : parameter;

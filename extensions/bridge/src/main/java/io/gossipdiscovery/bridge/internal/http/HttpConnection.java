@@ -99,7 +99,9 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
      */
     private @Nullable String party;
 
-    /** Remove the tasks of this connection that still wait in the queue. */
+    /**
+     * The tasks of this connection that wait in the queue, each with the handle that withdraws it.
+     */
     private final Map<Runnable, Subscription> queued = new HashMap<>();
 
     private int requestBytes;

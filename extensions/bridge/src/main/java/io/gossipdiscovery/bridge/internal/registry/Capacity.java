@@ -40,8 +40,9 @@ public final class Capacity {
                 Math.max(
                         Instances.heldBytes(instance) / ORDINARY_BYTES,
                         instance.metadata().size() / ORDINARY_ENTRIES);
-        return Math.max(
-                1, Math.ceil(size * 64) / 64); // sums of such fractions have no rounding errors
+        // Sizes are multiples of 1/64, so that adding and subtracting them causes no rounding
+        // errors.
+        return Math.max(1, Math.ceil(size * 64) / 64);
     }
 
     /** Returns the size to which a party may grow while all others together have this size. */
