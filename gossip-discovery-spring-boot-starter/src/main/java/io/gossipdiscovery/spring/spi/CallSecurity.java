@@ -6,8 +6,9 @@ import javax.net.ssl.SSLContext;
 
 /**
  * Secures load-balanced calls with TLS. While an application has such a bean, its load balancer
- * chooses only instances that announce TLS for the services that the bean applies to.
- * Implementations are thread-safe and do not block. Only this library implements this interface.
+ * chooses only instances that announce TLS for the services that {@linkplain #requiresTls require
+ * it}. Implementations are thread-safe and do not block. Only this library implements this
+ * interface.
  */
 public interface CallSecurity {
 
@@ -18,6 +19,12 @@ public interface CallSecurity {
      * @param service the name as the application has written it, which may include a site
      */
     boolean appliesTo(String service);
+
+    /**
+     * Returns whether instances of the service must announce TLS to be called. This is false while
+     * a service is switching to TLS, and for a service that this bean does not apply to.
+     */
+    boolean requiresTls(String service);
 
     /**
      * Returns a new context that accepts the same servers as a call to the service does. The

@@ -53,6 +53,7 @@ final class VerifiedNamesCallers implements AutoCloseable {
                     "ORDERS",
                     "billing",
                     "orders--us",
+                    "orders--eu",
                     "stock",
                     "STOCK",
                     "stock--us",

@@ -84,6 +84,14 @@ class VerifiedNamesStartTest {
                 "no URI or DNS name with {service}");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"except=*", "allow-plaintext=stock reports"})
+    void aListOfServicesTakesOnlyNames(String setting) {
+        fails(
+                set.withPropertyValues("gossip.discovery.security.verify." + setting),
+                "is not the name of a service");
+    }
+
     @Test
     void ownFactoriesAndConnectorsAreRefused() {
         fails(set.withUserConfiguration(OwnFactory.class), "'client' has its own request factory");

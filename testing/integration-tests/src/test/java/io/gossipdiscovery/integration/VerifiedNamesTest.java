@@ -64,6 +64,8 @@ class VerifiedNamesTest {
     private static final String MASK = "needs-name-check";
     private static final String EXCEPT =
             "gossip.discovery.security.verify.except=Stock, reports--us";
+    private static final String PLAINTEXT =
+            "gossip.discovery.security.verify.allow-plaintext=orders--eu";
 
     private final VerifiedNamesCallers verifying = new VerifiedNamesCallers();
     private final VerifiedNamesCallers control = new VerifiedNamesCallers();
@@ -77,15 +79,18 @@ class VerifiedNamesTest {
                         "spring.http.clients.ssl.bundle=shop",
                         "spring.http.client.ssl.bundle=shop",
                         "spring.http.reactiveclient.ssl.bundle=shop");
-        onJdk = verifying.addServlet("on JDK", "jdk", with(trust, BUNDLE, URI_NAME, EXCEPT));
+        onJdk =
+                verifying.addServlet(
+                        "on JDK", "jdk", with(trust, BUNDLE, URI_NAME, EXCEPT, PLAINTEXT));
         verifying.addServlet(
                 "on Reactor, with a DNS name and Spring Cloud's retry",
                 "reactor",
                 BUNDLE,
                 DNS_NAME,
                 EXCEPT,
+                PLAINTEXT,
                 "spring.cloud.loadbalancer.retry.enabled=true");
-        verifying.addReactive(BUNDLE, URI_NAME, EXCEPT);
+        verifying.addReactive(BUNDLE, URI_NAME, EXCEPT, PLAINTEXT);
         control.addServlet("on JDK", "jdk", with(trust));
     }
 
@@ -161,6 +166,66 @@ class VerifiedNamesTest {
 
     @ParameterizedTest
     @MethodSource("clients")
+    void aServiceSwitchesToTlsWithoutAFailedCall(String client) throws IOException {
+        Caller caller = verifying.byName.get(client);
+        String service = "orders--eu";
+        Backend plain = plain();
+        Backend real = tls(Authority.ORDERS);
+        Backend impostor = tls(Authority.BILLING);
+        Instance old = instance(service, 1, plain).withSecure(false);
+
+        register(caller, old, instance(service, 2, plain).withSecure(false));
+        assertThat(caller.status(service)).isEqualTo(200);
+
+        register(caller, old, instance(service, 2, real));
+        until(
+                () -> {
+                    assertThat(caller.status(service)).isEqualTo(200);
+                    return plain.arrivals.size() > 1 && !real.arrivals.isEmpty();
+                });
+
+        register(caller, instance(service, 1, real), instance(service, 2, real));
+        assertThat(caller.status(service)).isEqualTo(200);
+
+        register(caller, instance(service, 1, impostor), instance(service, 2, impostor));
+        assertThat(caller.status(service)).isNotEqualTo(200);
+        assertThat(impostor.arrivals).isEmpty();
+    }
+
+    Stream<String> clientsThatTakeAUrl() {
+        return clients().filter(it -> !it.contains("gateway"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("clientsThatTakeAUrl")
+    void aServiceWithoutInstancesIsNotCalledAsAHost(String client) throws IOException {
+        Backend plain = plain();
+
+        assertThat(verifying.byName.get(client).status("localhost:" + plain.port()))
+                .isNotEqualTo(200);
+        assertThat(plain.arrivals).isEmpty();
+    }
+
+    @Test
+    void anExceptedServiceIsCalledWithTheLibraryThatRestClientWouldChoose() throws IOException {
+        Caller caller = verifying.byName.get("RestClient");
+        Backend plain = plain();
+        register(caller, instance("stock", 1, plain).withSecure(false));
+
+        RestClient.create()
+                .get()
+                .uri("http://" + HOST + ":" + plain.port())
+                .retrieve()
+                .toBodilessEntity();
+        assertThat(caller.status("stock")).isEqualTo(200);
+
+        assertThat(plain.arrivals)
+                .hasSize(2)
+                .allMatch(it -> it.headers().toString().contains("user-agent: apache-httpclient"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("clients")
     void aServiceAmongTheExceptionsIsCalledWithoutTls(String client) throws IOException {
         Caller caller = verifying.byName.get(client);
         Backend plain = plain();
@@ -190,7 +255,9 @@ class VerifiedNamesTest {
         assertThat(plain.arrivals).isEmpty();
         assertThat(output)
                 .containsOnlyOnce("Calls to reports find no instance")
-                .contains("have no TLS", "add it to gossip.discovery.security.verify.except");
+                .contains(
+                        "have no TLS",
+                        "add it to gossip.discovery.security.verify.allow-plaintext");
     }
 
     @ParameterizedTest

@@ -117,7 +117,8 @@ public final class GossipVerifiedNamesAutoConfiguration {
             VerifyProperties settings = VerifyProperties.of(context.getEnvironment());
             return StringUtils.hasText(settings.bundle())
                     || StringUtils.hasText(settings.name())
-                    || !settings.except().isEmpty();
+                    || !settings.except().isEmpty()
+                    || !settings.allowPlaintext().isEmpty();
         }
     }
 }

@@ -76,11 +76,15 @@ final class MaskingLoadBalancers
         return result instanceof ReactiveLoadBalancer<?> balancer
                         && call.getArguments()[0] instanceof String service
                         && certificates.get().appliesTo(service)
-                ? new Masking(service, (ReactiveLoadBalancer<ServiceInstance>) balancer)
+                ? new Masking(
+                        service,
+                        certificates.get().requiresTls(service),
+                        (ReactiveLoadBalancer<ServiceInstance>) balancer)
                 : result;
     }
 
-    private record Masking(String service, ReactiveLoadBalancer<ServiceInstance> balancer)
+    private record Masking(
+            String service, boolean requiresTls, ReactiveLoadBalancer<ServiceInstance> balancer)
             implements ReactorServiceInstanceLoadBalancer {
         @Override
         @SuppressWarnings("rawtypes")
@@ -96,7 +100,9 @@ final class MaskingLoadBalancers
 
         private Response<ServiceInstance> mask(Response<ServiceInstance> chosen) {
             ServiceInstance real = chosen.getServer();
-            return real == null ? chosen : new DefaultResponse(new MaskedInstance(service, real));
+            return real != null && (requiresTls || real.isSecure())
+                    ? new DefaultResponse(new MaskedInstance(service, real))
+                    : chosen;
         }
     }
 }

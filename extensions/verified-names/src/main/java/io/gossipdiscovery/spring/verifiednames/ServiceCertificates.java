@@ -30,6 +30,7 @@ final class ServiceCertificates implements CallSecurity, SmartInitializingSingle
     private final String bundleName;
     private final String pattern;
     private final List<String> except;
+    private final List<String> allowPlaintext;
     private final Supplier<SslBundles> bundles;
 
     /**
@@ -41,6 +42,7 @@ final class ServiceCertificates implements CallSecurity, SmartInitializingSingle
         this.bundleName = settings.bundle();
         this.pattern = settings.name();
         this.except = settings.except();
+        this.allowPlaintext = settings.allowPlaintext();
         this.bundles = bundles;
         if (!pattern.contains(SERVICE) || !pattern.replace(SERVICE, "x").matches(URI_OR_DNS_NAME)) {
             throw new InvalidGossipPropertyException(
@@ -67,14 +69,21 @@ final class ServiceCertificates implements CallSecurity, SmartInitializingSingle
         bundle();
     }
 
-    /**
-     * An exception for {@code orders} includes {@code orders--us}, but not the other way around.
-     */
     @Override
     public boolean appliesTo(String service) {
+        return !includes(except, service);
+    }
+
+    @Override
+    public boolean requiresTls(String service) {
+        return appliesTo(service) && !includes(allowPlaintext, service);
+    }
+
+    /** The name {@code orders} includes {@code orders--us}, but not the other way around. */
+    private static boolean includes(List<String> names, String service) {
         String withoutSite = ServiceName.parse(service).service();
-        return except.stream()
-                .noneMatch(it -> it.equalsIgnoreCase(service) || it.equalsIgnoreCase(withoutSite));
+        return names.stream()
+                .anyMatch(it -> it.equalsIgnoreCase(service) || it.equalsIgnoreCase(withoutSite));
     }
 
     /** Returns a new context that accepts only the service. It shares no TLS session. */

@@ -4,6 +4,8 @@ import feign.Client;
 import feign.Request;
 import feign.Response;
 
+import org.aopalliance.intercept.MethodInterceptor;
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -23,10 +25,10 @@ import java.util.function.Function;
 record VerifyingFeignClient(Client ordinary, Function<String, Client> byService) implements Client {
     private static final String PACKAGE = "org.springframework.cloud.openfeign.loadbalancer.";
 
+    private static final String RETRYING_CLIENT =
+            PACKAGE + "RetryableFeignBlockingLoadBalancerClient";
     private static final Set<String> LOAD_BALANCING_CLIENTS =
-            Set.of(
-                    PACKAGE + "FeignBlockingLoadBalancerClient",
-                    PACKAGE + "RetryableFeignBlockingLoadBalancerClient");
+            Set.of(PACKAGE + "FeignBlockingLoadBalancerClient", RETRYING_CLIENT);
 
     /** These have no settings that we would lose: timeouts come with each request. */
     private static final Set<String> DEFAULT_CLIENTS =
@@ -85,7 +87,40 @@ record VerifyingFeignClient(Client ordinary, Function<String, Client> byService)
                     "delegate",
                     new VerifyingFeignClient(
                             library, certificates.perService(Installer::newClient)));
+            if (bean.getClass().getName().equals(RETRYING_CLIENT)) {
+                Object balancer =
+                        Objects.requireNonNull(fields.getPropertyValue("loadBalancerClient"));
+                fields.setPropertyValue(
+                        "loadBalancerClient", failingWithoutInstance(balancer, certificates));
+            }
             return bean;
+        }
+
+        /**
+         * If the load balancer finds no instance, Feign's retrying client uses the name of the
+         * service as a host name. That request would not be verified, so the choice has to fail.
+         */
+        private static Object failingWithoutInstance(
+                Object balancer, ServiceCertificates certificates) {
+            MethodInterceptor advice =
+                    call -> {
+                        Object result = call.proceed();
+                        if (result == null
+                                && call.getMethod().getName().equals("choose")
+                                && call.getArguments()[0] instanceof String service
+                                && certificates.requiresTls(service)) {
+                            throw new IllegalStateException(
+                                    "No instances available for "
+                                            + service
+                                            + " with TLS, which "
+                                            + VerifyProperties.PREFIX
+                                            + " requires");
+                        }
+                        return result;
+                    };
+            ProxyFactory proxy = new ProxyFactory(balancer);
+            proxy.addAdvice(advice);
+            return proxy.getProxy();
         }
 
         /** The JDK shares a connection only among calls with the same socket factory. */

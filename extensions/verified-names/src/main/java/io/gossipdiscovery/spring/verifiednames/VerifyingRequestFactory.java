@@ -69,7 +69,7 @@ record VerifyingRequestFactory(
                         new VerifyingRequestFactory(
                                 factory instanceof ClientHttpRequestFactory it
                                         ? it
-                                        : new JdkClientHttpRequestFactory(),
+                                        : defaultFactory(),
                                 perService(Installer::newFactory),
                                 null));
                 return;
@@ -93,6 +93,16 @@ record VerifyingRequestFactory(
         private Function<String, ClientHttpRequestFactory> perService(
                 Function<ServiceTls, ClientHttpRequestFactory> newFactory) {
             return beans.getBean(ServiceCertificates.class).perService(newFactory);
+        }
+
+        /**
+         * Returns the factory that {@code RestClient} chooses from the libraries on the class path.
+         */
+        private static ClientHttpRequestFactory defaultFactory() {
+            Object factory =
+                    new DirectFieldAccessor(RestClient.create())
+                            .getPropertyValue("clientRequestFactory");
+            return (ClientHttpRequestFactory) Objects.requireNonNull(factory);
         }
 
         private static ClientHttpRequestFactory newFactory(ServiceTls tls) {

@@ -23,7 +23,7 @@ class MaskedInstanceTest {
 
         var security =
                 new ServiceCertificates(
-                        new VerifyProperties("shop", "{service}.shop", List.of()),
+                        new VerifyProperties("shop", "{service}.shop", List.of(), List.of()),
                         DefaultSslBundleRegistry::new);
 
         new CallRecorder("orders", called, security)

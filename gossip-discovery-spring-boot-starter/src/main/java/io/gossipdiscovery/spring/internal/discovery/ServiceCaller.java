@@ -42,6 +42,7 @@ public final class ServiceCaller {
     private final String service;
     private final Router router;
     private final @Nullable CallSecurity security;
+    private final boolean requiresTls;
     private final Caller<ServiceInstance> caller;
 
     /** What the latest candidates were made from: a route, another list, or merged candidates. */
@@ -66,10 +67,11 @@ public final class ServiceCaller {
             String service, Router router, LoadBalancer settings, @Nullable CallSecurity security) {
         this.service = service;
         this.security = security != null && security.appliesTo(service) ? security : null;
+        this.requiresTls = security != null && security.requiresTls(service);
         this.router =
-                this.security == null
-                        ? router
-                        : router.withFilter(it -> new GossipServiceInstance(it).isSecure());
+                requiresTls
+                        ? router.withFilter(it -> new GossipServiceInstance(it).isSecure())
+                        : router;
         this.caller =
                 new Caller<>(
                         this::targetOf,
@@ -98,6 +100,20 @@ public final class ServiceCaller {
         return security == null ? instance : security.unwrap(instance);
     }
 
+    /**
+     * Returns whether other instances announce TLS and the one at this address does not, as happens
+     * while a service is switching to TLS.
+     */
+    public synchronized boolean isPlaintextAmongTls(Target address) {
+        List<Target> secure =
+                candidates.all().stream()
+                        .map(Candidate::instance)
+                        .filter(ServiceInstance::isSecure)
+                        .map(this::targetOf)
+                        .toList();
+        return !secure.isEmpty() && !secure.contains(address);
+    }
+
     /** Makes the caller prefer the instances of a zone. */
     public synchronized void preferZone(@Nullable String zone) {
         this.zone = zone;
@@ -111,7 +127,7 @@ public final class ServiceCaller {
             synchronized (this) {
                 if (source != route) {
                     update(new Candidates(candidatesOf(route), route.needed()));
-                    if (security != null && route.candidates().isEmpty()) {
+                    if (requiresTls && route.candidates().isEmpty()) {
                         warnIfTlsIsMissing(
                                 catalog.all(service).stream()
                                         .map(it -> new GossipServiceInstance(it.instance())));
@@ -163,7 +179,7 @@ public final class ServiceCaller {
 
     private void update(Candidates latest) {
         candidates = latest;
-        if (security != null) {
+        if (requiresTls) {
             if (latest.all().stream().anyMatch(it -> it.instance().isSecure())) {
                 hasWarnedOfTls = false;
             } else {
@@ -173,7 +189,7 @@ public final class ServiceCaller {
         caller.update(
                 latest.all().stream()
                         .filter(it -> it.instance().getPort() != 0)
-                        .filter(it -> security == null || it.instance().isSecure())
+                        .filter(it -> !requiresTls || it.instance().isSecure())
                         .map(this::withMetadata)
                         .toList(),
                 latest.needed(),
@@ -196,7 +212,7 @@ public final class ServiceCaller {
         if (!hasWarnedOfTls && unusable.anyMatch(it -> !it.isSecure())) {
             hasWarnedOfTls = true;
             log.warn(
-                    "Calls to {} find no instance, because its instances have no TLS, which gossip.discovery.security.verify demands. Switch on TLS in that service, or add it to gossip.discovery.security.verify.except",
+                    "Calls to {} find no instance, because its instances have no TLS, which gossip.discovery.security.verify demands. Switch on TLS in that service, or add it to gossip.discovery.security.verify.allow-plaintext",
                     service);
         }
     }

@@ -181,7 +181,12 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
     /** Starts the checks that the caller asks for, and logs its events. */
     void follow(long nowNanos) {
         for (Caller.Check due : caller.startChecks(nowNanos)) {
-            check.start(service.service(), due.target(), due.seen())
+            // A failed handshake also leads to checks of other instances, which may have no TLS.
+            boolean skipsHandshake =
+                    due.seen() == ConnectionFailure.TLS
+                            && service.isPlaintextAmongTls(due.target());
+            ConnectionFailure seen = skipsHandshake ? ConnectionFailure.BROKEN : due.seen();
+            check.start(service.service(), due.target(), seen)
                     .thenAccept(
                             failure -> {
                                 long now = System.nanoTime();

@@ -34,6 +34,7 @@ record KnownSetting(String path, Shape shape) {
     private static final String OF_EXTENSIONS =
             """
             security.verify.bundle security.verify.name security.verify.except[]
+            security.verify.allow-plaintext[]
             bridge.eureka bridge.consul bridge.dns bridge.prometheus bridge.open[] bridge.token-file
             bridge.tls-certificate bridge.tls-key bridge.copy-from[] bridge.no-probe[]
             bridge.datacenter bridge.domain

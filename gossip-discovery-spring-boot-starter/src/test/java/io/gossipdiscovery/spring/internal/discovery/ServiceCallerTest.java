@@ -1,0 +1,50 @@
+package io.gossipdiscovery.spring.internal.discovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossipdiscovery.routing.Candidate;
+import io.gossipdiscovery.routing.Priority;
+import io.gossipdiscovery.routing.Router;
+import io.gossipdiscovery.routing.Target;
+import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.LoadBalancer;
+import io.gossipdiscovery.spring.spi.Candidates;
+
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.cloud.client.DefaultServiceInstance;
+import org.springframework.cloud.client.ServiceInstance;
+
+import java.util.List;
+
+class ServiceCallerTest {
+
+    private static final String HOST = "10.0.0.1";
+
+    private final ServiceCaller service =
+            new ServiceCaller(
+                    "orders",
+                    Router.create(),
+                    new Binder().bindOrCreate("defaults", LoadBalancer.class),
+                    null);
+
+    @Test
+    void whileAServiceSwitchesToTlsItsOldInstancesCountAsPlaintext() {
+        service.useMerged(new Candidates(List.of(instance(80, false), instance(443, true)), 1));
+
+        assertThat(service.isPlaintextAmongTls(new Target(HOST, 80))).isTrue();
+        assertThat(service.isPlaintextAmongTls(new Target(HOST, 443))).isFalse();
+    }
+
+    @Test
+    void ifNoInstanceAnnouncesTlsTheUrlOfACallMayStillAskForIt() {
+        service.useMerged(new Candidates(List.of(instance(443, false)), 1));
+
+        assertThat(service.isPlaintextAmongTls(new Target(HOST, 443))).isFalse();
+    }
+
+    private static Candidate<ServiceInstance> instance(int port, boolean secure) {
+        return Candidate.of(
+                new DefaultServiceInstance("orders-" + port, "orders", HOST, port, secure),
+                Priority.HEALTHY);
+    }
+}
