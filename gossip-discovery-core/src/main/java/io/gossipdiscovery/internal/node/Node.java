@@ -195,7 +195,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         List<Address> others = new ArrayList<>(peerSearch.addresses());
         List<Address> peers = view.members().stream().skip(1).map(it -> it.id().address()).toList();
         if (peers.stream().anyMatch(others::contains)) {
-            // A seed has answered, so the routes to the silent ones are no evidence.
+            // Once a seed has answered, the routes to the seeds that have not are ignored.
             others.removeIf(it -> !peers.contains(it) && !OwnAddresses.has(it));
         }
         others.addAll(peers);

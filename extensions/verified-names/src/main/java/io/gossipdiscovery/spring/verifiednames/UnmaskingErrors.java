@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * client.
  */
 final class UnmaskingErrors implements BeanPostProcessor {
-    // These are names, because the classes need libraries that an application may lack.
+    // The classes are referred to by name, because they need optional libraries.
     private static final Set<String> BLOCKING =
             Set.of(
                     "org.springframework.cloud.loadbalancer.blocking.client.BlockingLoadBalancerClient",

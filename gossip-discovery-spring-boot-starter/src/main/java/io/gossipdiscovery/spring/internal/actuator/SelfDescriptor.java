@@ -57,7 +57,8 @@ public record SelfDescriptor(
         UNPROTECTED;
 
         static Encryption of(GossipDiscovery running) {
-            // Whoever can register at an open bridge can receive calls without knowing the key.
+            // An open bridge counts as unprotected, because a client can register there and
+            // receive calls without knowing the cluster's key.
             if (running.members().stream()
                     .limit(1)
                     .flatMap(self -> self.problems().stream())
