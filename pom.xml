@@ -943,8 +943,7 @@
                                 <ignoreMissingOldVersion>true</ignoreMissingOldVersion>
                                 <excludes>
                                     <exclude>*.internal</exclude>
-                                    <exclude>io.gossipdiscovery.spi</exclude>
-                                    <exclude>io.gossipdiscovery.spring.spi</exclude>
+                                    <exclude>@io.gossipdiscovery.annotation.UnstableApi</exclude>
                                 </excludes>
                                 <postAnalysisScript>${maven.multiModuleProjectDirectory}/.mvn/allowed-api-changes.groovy</postAnalysisScript>
                                 <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>

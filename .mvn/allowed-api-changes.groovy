@@ -6,7 +6,6 @@ import japicmp.model.JApiCompatibilityChangeType
 
 // Applications call the constructors of these records. All other records come only from us.
 def createdByApplications = [
-    'io.gossipdiscovery.model.Address',
     'io.gossipdiscovery.model.Instance$Key',
     'io.gossipdiscovery.spring.events.QuestionHandler',
 ]

@@ -62,7 +62,7 @@ spec:
             - --url=https://link.eu.example.com:7950
             - --link-key-file=/etc/link-eu-us/key
             - --export=orders
-            - --fail-over=orders
+            - --failover=orders
           securityContext:
             allowPrivilegeEscalation: false
             capabilities:

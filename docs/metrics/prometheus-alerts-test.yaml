@@ -35,7 +35,7 @@ tests:
       - series: gossip_problems{gossip_cluster="shop", kind="site_impaired", job="cart", instance="a"}
         values: 0x20 1 0x39
       # Avoided for 6 minutes, and later now and then.
-      - series: gossip_avoided_instances{gossip_cluster="shop", gossip_service="stock", reason="failing", job="cart", instance="a"}
+      - series: gossip_outlier_instances{gossip_cluster="shop", gossip_service="stock", reason="failing", job="cart", instance="a"}
         values: 0x20 1x5 0x15 1 0 1 0 1 0 1 0 1 0x8
       # A single failure counts for 10 minutes.
       - series: gossip_unreachable_instances{gossip_cluster="shop", job="cart", instance="a"}
@@ -107,11 +107,11 @@ tests:
       - series: gossip_encryption{gossip_cluster="shop", status="unprotected", job="cart", instance="a"}
         values: 0x10 1x20
       # The reason changes, and another caller has a short break.
-      - series: gossip_avoided_instances{gossip_cluster="shop", gossip_service="stock", reason="failing", job="cart", instance="a"}
+      - series: gossip_outlier_instances{gossip_cluster="shop", gossip_service="stock", reason="failing", job="cart", instance="a"}
         values: 0x5 1x15 0x8
-      - series: gossip_avoided_instances{gossip_cluster="shop", gossip_service="stock", reason="slow", job="cart", instance="a"}
+      - series: gossip_outlier_instances{gossip_cluster="shop", gossip_service="stock", reason="slow", job="cart", instance="a"}
         values: 0x21 1x8
-      - series: gossip_avoided_instances{gossip_cluster="shop", gossip_service="stock", reason="slow", job="cart", instance="b"}
+      - series: gossip_outlier_instances{gossip_cluster="shop", gossip_service="stock", reason="slow", job="cart", instance="b"}
         values: 0x5 1x20 0 1x2
     promql_expr_test:
       - expr: sum by (alertname, instance) (ALERTS{alertstate="firing"})
@@ -216,9 +216,9 @@ tests:
           - { labels: '{alertname="GossipSiteSilent", gossip_site="us"}', value: 1 }
           - { labels: '{alertname="GossipLastLinkNode", gossip_site="ap"}', value: 1 }
           - { labels: '{alertname="GossipSiteGone", gossip_site="af"}', value: 1 }
-          - { labels: '{alertname="GossipFailOver"}', value: 1 }
+          - { labels: '{alertname="GossipFailover"}', value: 1 }
     alert_rule_test:
-      - alertname: GossipFailOver
+      - alertname: GossipFailover
         eval_time: 30m
         exp_alerts:
           - exp_labels:

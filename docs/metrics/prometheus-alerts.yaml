@@ -37,7 +37,7 @@ groups:
       - alert: GossipInstanceAvoided
         expr: |
           count by (gossip_cluster, namespace, gossip_service) (
-            sum without (reason) (avg_over_time(gossip_avoided_instances[10m])) > 0.8
+            sum without (reason) (avg_over_time(gossip_outlier_instances[10m])) > 0.8
           )
         for: 5m
         labels:
@@ -170,7 +170,7 @@ groups:
           description: "If it fails, that site counts as silent. Start a second one, or repair it. `gossip sites` says more."
 
       # A rollout may cause a short spill-over.
-      - alert: GossipFailOver
+      - alert: GossipFailover
         expr: max by (gossip_cluster, namespace, gossip_service) (gossip_failover_share) > 0
         for: 2m
         labels:

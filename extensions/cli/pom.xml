@@ -131,7 +131,7 @@
                             </filters>
                             <transformers>
                                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-                                    <mainClass>io.gossipdiscovery.cli.Gossip</mainClass>
+                                    <mainClass>io.gossipdiscovery.cli.internal.command.Gossip</mainClass>
                                     <manifestEntries>
                                         <Implementation-Version>${project.version}</Implementation-Version>
                                     </manifestEntries>

@@ -1,14 +1,15 @@
 package io.gossipdiscovery;
 
+import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.HeldInstances;
-import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.config.StartFailedException;
 import io.gossipdiscovery.diagnostics.Diagnostics;
 import io.gossipdiscovery.internal.node.Network;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.seeds.Seeds;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.messaging.Messaging;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
@@ -31,7 +32,7 @@ import java.util.function.Supplier;
  * A running node: announces the services of this application and knows those of all other nodes.
  *
  * <pre>{@code
- * GossipConfig config = GossipConfig.lan().bind("127.0.0.1", 7946).seeds("127.0.0.2:7946");
+ * GossipConfig config = GossipConfig.builder().seeds("127.0.0.1:7946").build();
  * try (GossipDiscovery node = GossipDiscovery.start(config)) {
  *     node.register(Instance.of("cart", "cart-1", "127.0.0.1", 8080));
  *     List<Instance> stock = node.route("stock").instances();
@@ -41,6 +42,8 @@ import java.util.function.Supplier;
  * <p>Thread-safe. Getters do no I/O. If the network is down or the node is closed, they return the
  * last known state. Callbacks run, and futures complete, on threads of this node, never on the one
  * that runs the protocol. All threads are daemons. Only this library implements this interface.
+ *
+ * @since 0.1.0
  */
 public interface GossipDiscovery extends AutoCloseable {
     /**
@@ -52,8 +55,9 @@ public interface GossipDiscovery extends AutoCloseable {
      * @throws StartFailedException if the node cannot listen at the configured address
      */
     static GossipDiscovery start(GossipConfig config, SeedSource... moreSeeds) {
+        NodeConfig settings = config.settings();
         return RunningNode.start(
-                config, Seeds.of(config.seeds(), List.of(moreSeeds)), Network.SOCKETS);
+                settings, Seeds.of(settings.seeds(), List.of(moreSeeds)), Network.SOCKETS);
     }
 
     /**
@@ -61,8 +65,8 @@ public interface GossipDiscovery extends AutoCloseable {
      */
     NodeId self();
 
-    /** Returns the settings that this node was started with. */
-    GossipConfig config();
+    /** Returns the name of the cluster. */
+    String cluster();
 
     /** Returns all known members, this node first. Dead members are forgotten after a while. */
     List<Member> members();
@@ -72,7 +76,7 @@ public interface GossipDiscovery extends AutoCloseable {
 
     /**
      * Returns the instances of a service to call now, and why the others are left out. Cheap enough
-     * to ask before each call. For filters and ejection, use a {@link Router} of your own.
+     * to ask before each call. To filter the instances, use a {@link Router} of your own.
      *
      * @param service the name, in any case. If it is unknown, the route has no instances
      */
@@ -128,6 +132,7 @@ public interface GossipDiscovery extends AutoCloseable {
     List<Instance> registered();
 
     /** Returns the API to announce instances for other processes, which are no nodes themselves. */
+    @UnstableApi
     HeldInstances held();
 
     /**
@@ -160,8 +165,9 @@ public interface GossipDiscovery extends AutoCloseable {
     /**
      * Probes the member at this address immediately, for example after a call to it failed. The
      * member becomes suspect only if the probe fails. With this node's own address, it asks some
-     * peers to probe this node, and {@link Diagnostics#reachedBy} shows the result.
+     * peers to probe this node.
      */
+    @UnstableApi
     void checkNow(Address address);
 
     /**
@@ -179,6 +185,7 @@ public interface GossipDiscovery extends AutoCloseable {
     boolean isRunning();
 
     /** Returns what this node can tell about itself and the members. */
+    @UnstableApi
     Diagnostics diagnostics();
 
     /**

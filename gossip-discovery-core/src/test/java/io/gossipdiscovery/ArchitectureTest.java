@@ -16,7 +16,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 
 import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.spi.BackgroundLog;
+import io.gossipdiscovery.internal.shared.BackgroundLog;
 
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
@@ -35,8 +35,9 @@ class ArchitectureTest {
     /** A package may use only packages further down in this list. */
     private static final List<String> LAYERS =
             List.of(
-                    "io.gossipdiscovery.spi.node",
+                    "io.gossipdiscovery.internal.shared.node",
                     "io.gossipdiscovery",
+                    "io.gossipdiscovery.internal.shared.client",
                     "io.gossipdiscovery.internal.node",
                     "io.gossipdiscovery.internal.callbacks",
                     "io.gossipdiscovery.internal.engine",
@@ -53,20 +54,24 @@ class ArchitectureTest {
                     "io.gossipdiscovery.internal.swim.membership",
                     "io.gossipdiscovery.internal.swim.runtime",
                     "io.gossipdiscovery.internal.swim.message",
+                    "io.gossipdiscovery.internal.shared.diagnostics",
                     "io.gossipdiscovery.diagnostics",
                     "io.gossipdiscovery.routing",
                     "io.gossipdiscovery.internal.catalog",
                     "io.gossipdiscovery.catalog",
                     "io.gossipdiscovery.messaging",
+                    "io.gossipdiscovery.internal.shared.config",
                     "io.gossipdiscovery.config",
                     "io.gossipdiscovery.model",
                     "io.gossipdiscovery.internal.common",
-                    "io.gossipdiscovery.spi");
+                    "io.gossipdiscovery.internal.shared",
+                    "io.gossipdiscovery.annotation");
 
     /** These packages get time and randomness as arguments, and have no threads. */
     private static final String[] PURE = {
         "io.gossipdiscovery.model..",
         "io.gossipdiscovery.config..",
+        "io.gossipdiscovery.internal.shared.config",
         "io.gossipdiscovery.internal.common",
         "io.gossipdiscovery.internal.swim..",
     };
@@ -237,7 +242,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void publishedModulesUseNoInternalPackageOfTheCore() throws IOException {
+    void publishedModulesUseOnlyTheSharedInternalsOfTheCore() throws IOException {
         assertThat(sources().stream().filter(ArchitectureTest::isMain))
                 .filteredOn(file -> file.getName(1).toString().matches("extensions|.*-starter"))
                 .isNotEmpty()
@@ -245,6 +250,9 @@ class ArchitectureTest {
                         file ->
                                 assertThat(
                                                 Files.readString(file)
+                                                        .replace(
+                                                                "io.gossipdiscovery.internal.shared.",
+                                                                "")
                                                         .contains("io.gossipdiscovery.internal."))
                                         .as("%s names an internal class", file)
                                         .isFalse());

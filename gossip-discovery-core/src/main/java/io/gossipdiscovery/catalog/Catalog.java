@@ -1,5 +1,6 @@
 package io.gossipdiscovery.catalog;
 
+import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
 
@@ -14,6 +15,8 @@ import java.util.stream.IntStream;
  *
  * <p>The catalog lists what exists. To learn which instances to call, use {@link
  * io.gossipdiscovery.GossipDiscovery#route}.
+ *
+ * @since 0.1.0
  */
 public interface Catalog {
     /**
@@ -22,9 +25,9 @@ public interface Catalog {
     long version();
 
     /**
-     * Returns the sorted names of the services that have live, {@linkplain #lost lost} or
+     * Returns the sorted names of the services that have live, {@linkplain #dead dead} or
      * {@linkplain #remote remote} instances. Leaves out names such as {@code orders--us} that are
-     * imported only for fail-over, so that a gateway does not get a second route to the service.
+     * imported only for failover, so that a gateway does not get a second route to the service.
      */
     List<String> services();
 
@@ -52,7 +55,8 @@ public interface Catalog {
      *
      * @param service the name, in any case. If it is unknown, the list is empty
      */
-    List<CatalogEntry> lost(String service);
+    @UnstableApi
+    List<CatalogEntry> dead(String service);
 
     /**
      * Returns what this node has learned from the ports of the instances that are suspect, lost or
@@ -60,6 +64,7 @@ public interface Catalog {
      * its own network and suspends none of them. An instance is missing from the map if its checks
      * are inconclusive. Later catalogs return the same map object until it changes.
      */
+    @UnstableApi
     Map<Instance, PortStatus> portChecks();
 
     /**
@@ -69,6 +74,7 @@ public interface Catalog {
      *
      * @param service the name, in any case. For a name with a site, the list is empty
      */
+    @UnstableApi
     List<CatalogEntry> remote(String service);
 
     /**
@@ -77,12 +83,15 @@ public interface Catalog {
      *
      * @param service the name, in any case. For a name with a site, the list is empty
      */
+    @UnstableApi
     List<CatalogEntry> imports(String service);
 
-    /** Returns the other sites in the order of fail-over. Empty if this site has no link node. */
+    /** Returns the other sites in the order of failover. Empty if this site has no link node. */
+    @UnstableApi
     List<Site> sites();
 
     /** Returns the name that the link nodes give this site. Empty if there is no link node. */
+    @UnstableApi
     Optional<String> home();
 
     /**
@@ -91,6 +100,7 @@ public interface Catalog {
      *
      * @param site the name of this site or of another one. For an unknown site, the result is 100
      */
+    @UnstableApi
     default int weightOf(String site) {
         IntStream own =
                 sites().stream()

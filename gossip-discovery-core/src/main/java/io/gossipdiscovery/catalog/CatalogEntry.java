@@ -1,5 +1,6 @@
 package io.gossipdiscovery.catalog;
 
+import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -16,20 +17,21 @@ import java.util.Optional;
  *
  * @param node the node that runs or holds the instance
  * @param status SUSPECT if that node is {@linkplain Member#isUnresponsive unresponsive}, DEAD if it
- *     is {@linkplain Catalog#lost lost}, otherwise ALIVE. A held instance has the status and {@code
+ *     is {@linkplain Catalog#dead dead}, otherwise ALIVE. A held instance has the status and {@code
  *     isFlapping} of its node only if it runs {@linkplain Holding#BESIDE beside} it. Otherwise it
  *     is SUSPECT if its holder doubts it, or has been gone for two minutes. An import is SUSPECT if
  *     its site is not linked, or if it is an orphan
  * @param isFlapping whether that node has failed and come back several times
  * @param instance what that node has announced
  * @param hold empty if the instance is the node's own
+ * @since 0.1.0
  */
 public record CatalogEntry(
         NodeId node,
         MemberStatus status,
         boolean isFlapping,
         Instance instance,
-        Optional<Hold> hold) {
+        @UnstableApi Optional<Hold> hold) {
 
     /**
      * How a node {@linkplain HeldInstances holds} an instance for another process.
@@ -39,6 +41,7 @@ public record CatalogEntry(
      * @param isOrphan whether the node has died, left, restarted or lost touch with the instance,
      *     and no other holds it
      */
+    @UnstableApi
     public record Hold(Holding holding, long claim, boolean isOrphan) {
         /**
          * Checks the values.
@@ -54,6 +57,7 @@ public record CatalogEntry(
     }
 
     /** Checks that no value is null. */
+    @UnstableApi
     public CatalogEntry {
         Objects.requireNonNull(node, "node");
         Objects.requireNonNull(status, "status");
@@ -62,21 +66,25 @@ public record CatalogEntry(
     }
 
     /** Creates the entry of a node's own instance. */
+    @UnstableApi
     public CatalogEntry(NodeId node, MemberStatus status, boolean isFlapping, Instance instance) {
         this(node, status, isFlapping, instance, Optional.empty());
     }
 
     /** Returns whether the node holds the instance for another process. */
+    @UnstableApi
     public boolean isHeld() {
         return hold.isPresent();
     }
 
     /** Returns whether the instance was held, and no live node announces it any more. */
+    @UnstableApi
     public boolean isOrphan() {
         return hold.isPresent() && hold.get().isOrphan();
     }
 
     /** Returns the other {@link Site} in which the instance runs; empty if it runs in this one. */
+    @UnstableApi
     public Optional<String> site() {
         return instance.site();
     }
@@ -85,6 +93,7 @@ public record CatalogEntry(
      * Returns the number of instances behind this entry if it is the ingress of another site, and
      * otherwise 1.
      */
+    @UnstableApi
     public int instanceCount() {
         return instance.remote().map(it -> Math.max(1, it.instancesBehind())).orElse(1);
     }
@@ -93,6 +102,7 @@ public record CatalogEntry(
      * Returns the {@linkplain Instance.Remote#weight weight} of the instance's site; 100 for this
      * site.
      */
+    @UnstableApi
     public int siteWeight() {
         return instance.remote().map(Instance.Remote::weight).orElse(SiteLink.FULL_WEIGHT);
     }

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.catalog;
 
+import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeProblem;
@@ -28,7 +29,10 @@ import java.util.Optional;
  *
  * <p>Thread-safe. No method does I/O. Changes reach the catalog a moment later, and rapid ones are
  * sent together. Only this library implements this interface.
+ *
+ * @since 0.1.0
  */
+@UnstableApi
 public interface HeldInstances {
     /**
      * Announces an instance, in place of any copy with the same key on any node. If the copy of

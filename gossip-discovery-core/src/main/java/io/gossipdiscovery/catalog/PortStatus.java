@@ -1,10 +1,14 @@
 package io.gossipdiscovery.catalog;
 
+import io.gossipdiscovery.annotation.UnstableApi;
+
 /**
  * What a node has learned by connecting to the port of an instance for which no other node vouches.
  *
  * @see Catalog#portChecks
+ * @since 0.1.0
  */
+@UnstableApi
 public enum PortStatus {
     /**
      * A program has reacted to the latest check, no check has failed, and no new instance has
@@ -14,5 +18,5 @@ public enum PortStatus {
     ANSWERING,
 
     /** The latest check has failed, so the instance gets no calls. */
-    SUSPENDED
+    UNREACHABLE
 }

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.catalog;
 
+import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.SiteLink;
 
@@ -19,7 +20,9 @@ import java.util.Optional;
  *
  * @param links one for each link node, sorted by node. Not empty
  * @param services the sorted names of the imported services, such as {@code orders--us}
+ * @since 0.1.0
  */
+@UnstableApi
 public record Site(String name, List<Link> links, List<String> services) {
     /**
      * Metadata key for the number of instances that a service needs in its own site. With fewer,
@@ -33,6 +36,7 @@ public record Site(String name, List<Link> links, List<String> services) {
      *
      * @param isReplying false if that node is suspect, or has ended
      */
+    @UnstableApi
     public record Link(NodeId node, boolean isReplying, SiteLink report) {
         /** Checks that no value is null. */
         public Link {
@@ -55,9 +59,11 @@ public record Site(String name, List<Link> links, List<String> services) {
         services = List.copyOf(services);
     }
 
-    /** Returns the best state that a replying link node reports, or SILENT if none replies. */
+    /**
+     * Returns the best state that a replying link node reports, or DISCONNECTED if none replies.
+     */
     public SiteLink.State state() {
-        return best().map(SiteLink::state).orElse(SiteLink.State.SILENT);
+        return best().map(SiteLink::state).orElse(SiteLink.State.DISCONNECTED);
     }
 
     /** Returns when the state began, by the clock of a link node. Empty if none replies. */

@@ -1,6 +1,10 @@
 package io.gossipdiscovery.config;
 
-/** How rumors (status and metadata updates) spread between nodes. */
+/**
+ * How rumors (status and metadata updates) spread between nodes.
+ *
+ * @since 0.1.0
+ */
 public enum DisseminationMode {
     /** Nodes send rumors to random members. Fast, and sends no gossip while nothing changes. */
     PUSH,

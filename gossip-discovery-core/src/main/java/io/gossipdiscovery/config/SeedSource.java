@@ -7,6 +7,8 @@ import java.util.List;
 /**
  * Finds addresses of other nodes. In a Spring application, each bean of this type adds seeds to the
  * configured ones.
+ *
+ * @since 0.1.0
  */
 @FunctionalInterface
 public interface SeedSource {

@@ -2,7 +2,11 @@ package io.gossipdiscovery.config;
 
 import org.jspecify.annotations.Nullable;
 
-/** A node could not start at the configured address. The message names the setting to change. */
+/**
+ * A node could not start at the configured address. The message names the setting to change.
+ *
+ * @since 0.1.0
+ */
 public final class StartFailedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

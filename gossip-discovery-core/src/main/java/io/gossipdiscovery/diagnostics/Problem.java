@@ -1,5 +1,6 @@
 package io.gossipdiscovery.diagnostics;
 
+import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.model.ProblemKind;
 
 /**
@@ -12,7 +13,9 @@ import io.gossipdiscovery.model.ProblemKind;
  *     risk, or affects only others
  * @param summary one English sentence, such as "Most calls to stock fail."
  * @param detail the cause, the effect or what to do, in one or more English sentences
+ * @since 0.1.0
  */
+@UnstableApi
 public record Problem(
         ProblemKind kind, String subject, boolean affectsCalls, String summary, String detail) {
 

@@ -13,6 +13,7 @@ import java.util.function.Consumer;
  * library implements this interface.
  *
  * @see Messaging#newEventQueue
+ * @since 0.1.0
  */
 public interface EventQueue extends Subscription {
     /** Passes all events with this name to the subscriber, from now on. */

@@ -13,6 +13,7 @@ import java.util.Objects;
  *     events of all publishers may be missing
  * @param from number of the first event that may be missing
  * @param to number of the last event that may be missing
+ * @since 0.1.0
  */
 public record EventsLost(NodeId publisher, long from, long to) {
     /**

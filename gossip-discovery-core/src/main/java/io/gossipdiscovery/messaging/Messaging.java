@@ -29,6 +29,8 @@ import java.util.function.Predicate;
  * <p>Every member can publish and ask. Thread-safe. The subscribers of one {@link EventQueue} share
  * a thread, which keeps their events in order. Handlers do not wait for each other. If a subscriber
  * or handler throws, the exception is logged. Only this library implements this interface.
+ *
+ * @since 0.1.0
  */
 public interface Messaging {
     /**

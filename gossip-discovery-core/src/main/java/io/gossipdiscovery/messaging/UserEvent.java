@@ -11,6 +11,7 @@ import java.util.Objects;
  * @param number sequence number per publisher, starting at 1
  * @param name tells subscribers what the event is about, such as {@code cache.clear}
  * @param payload must not be changed
+ * @since 0.1.0
  */
 public record UserEvent(NodeId publisher, long number, String name, byte[] payload) {
     /**

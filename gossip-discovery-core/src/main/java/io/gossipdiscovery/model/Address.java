@@ -1,5 +1,7 @@
 package io.gossipdiscovery.model;
 
+import io.gossipdiscovery.annotation.UnstableApi;
+
 import org.jspecify.annotations.Nullable;
 
 import java.net.InetAddress;
@@ -10,16 +12,16 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * An IP address and a port. Never a host name, so it needs no look-up. Immutable.
- *
- * <p>Stores IPv4 addresses as mapped IPv6 addresses (RFC 4291 §2.5.5.2), so that comparing and
- * hashing are fast. Does not store scope ids, because they are valid on one host only.
+ * An IP address and a port, such as {@code 10.0.0.7:7946}. Create one with {@link #parse} or {@link
+ * #of(String, int)}. It never contains a host name or the scope id of an IPv6 address. Immutable.
  *
  * @param high the first eight bytes of the IPv6 address
- * @param low the last eight bytes of the IPv6 address
+ * @param low the last eight bytes. An IPv4 address is mapped as in RFC 4291 §2.5.5.2
  * @param port 1 to 65535
+ * @since 0.1.0
  */
-public record Address(long high, long low, int port) implements Comparable<Address> {
+public record Address(@UnstableApi long high, @UnstableApi long low, int port)
+        implements Comparable<Address> {
     private static final long V4_PREFIX = 0xffffL;
 
     /** Groups of zeros in an IPv6 address. The longest is written as {@code ::} (RFC 5952). */
@@ -33,6 +35,7 @@ public record Address(long high, long low, int port) implements Comparable<Addre
      *
      * @throws IllegalArgumentException if the port is not 1 to 65535
      */
+    @UnstableApi
     public Address {
         if (port < 1 || port > 65535) {
             throw new IllegalArgumentException("port must be 1 to 65535, but is " + port);
@@ -44,6 +47,7 @@ public record Address(long high, long low, int port) implements Comparable<Addre
      *
      * @throws IllegalArgumentException if the port is not 1 to 65535
      */
+    @UnstableApi
     public static Address v4(int bits, int port) {
         return new Address(0, V4_PREFIX << 32 | bits & 0xffffffffL, port);
     }
@@ -84,7 +88,7 @@ public record Address(long high, long low, int port) implements Comparable<Addre
         boolean isV6 = text.indexOf(':') >= 0 && text.indexOf('%') < 0;
         if (isV6 || V4.matcher(text).matches()) {
             try {
-                // The JDK does no DNS look-up for IPv4 literals or bracketed IPv6 literals.
+                // The JDK does no DNS lookup for IPv4 literals or bracketed IPv6 literals.
                 return of(InetAddress.getByName(isV6 ? "[" + text + "]" : text), port);
             } catch (UnknownHostException e) {
                 // invalid literal: fall through to the exception below
@@ -142,7 +146,7 @@ public record Address(long high, long low, int port) implements Comparable<Addre
                 : ByteBuffer.allocate(16).putLong(high).putLong(low).array();
     }
 
-    /** Returns the IP address as the JDK's type. Does no DNS look-up. */
+    /** Returns the IP address as the JDK's type. Does no DNS lookup. */
     public InetAddress inet() {
         try {
             return InetAddress.getByAddress(ip());

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.model;
 
+import io.gossipdiscovery.annotation.UnstableApi;
+
 import java.util.Comparator;
 import java.util.Objects;
 
@@ -10,7 +12,9 @@ import java.util.Objects;
  *     change of the instance
  * @param isWithdrawn whether the node says that the instance has ended. This hides the copies with
  *     a lower claim
+ * @since 0.1.0
  */
+@UnstableApi
 public record HeldInstance(Instance instance, Holding holding, long claim, boolean isWithdrawn) {
     /** The order of held instances in {@link NodeMetadata#held}: by service, site and id. */
     public static final Comparator<Instance.Key> ORDER =

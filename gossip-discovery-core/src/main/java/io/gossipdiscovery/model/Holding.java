@@ -1,9 +1,14 @@
 package io.gossipdiscovery.model;
 
+import io.gossipdiscovery.annotation.UnstableApi;
+
 /**
  * What the node that holds a {@link HeldInstance} knows about its process. If several nodes hold
  * the same instance, the one with the best news counts.
+ *
+ * @since 0.1.0
  */
+@UnstableApi
 public enum Holding {
     /** On the machine of the node. Callers avoid the instance while the node is suspect or gone. */
     BESIDE,

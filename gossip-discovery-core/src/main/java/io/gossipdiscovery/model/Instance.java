@@ -1,8 +1,9 @@
 package io.gossipdiscovery.model;
 
+import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.internal.common.Limits;
-import io.gossipdiscovery.spi.Printable;
-import io.gossipdiscovery.spi.UrlParts;
+import io.gossipdiscovery.internal.shared.Printable;
+import io.gossipdiscovery.internal.shared.UrlParts;
 
 import org.jspecify.annotations.Nullable;
 
@@ -28,12 +29,14 @@ import java.util.function.Predicate;
  *   <li>The host and the metadata {@code scheme}, {@code management.scheme}, {@code
  *       management.address} and {@code management.port} must be valid in a URL.
  * </ul>
+ *
+ * @since 0.1.0
  */
 public final class Instance {
     /**
      * Metadata key for the host of the actuator, which Spring Boot Admin prefers to {@link #host}.
      */
-    public static final String MANAGEMENT_ADDRESS = "management.address";
+    @UnstableApi public static final String MANAGEMENT_ADDRESS = "management.address";
 
     /**
      * Metadata key for whether other nodes may check the instance by connecting to its port. They
@@ -139,7 +142,7 @@ public final class Instance {
                 null);
     }
 
-    /** Returns the name of the service, without a site. Look-ups ignore its case. */
+    /** Returns the name of the service, without a site. Lookups ignore its case. */
     public String service() {
         return service;
     }
@@ -180,11 +183,13 @@ public final class Instance {
     }
 
     /** Returns how the instance is imported from another site, or empty if it runs in this one. */
+    @UnstableApi
     public Optional<Remote> remote() {
         return Optional.ofNullable(remote);
     }
 
     /** Returns the other site in which the instance runs, or empty if it runs in this one. */
+    @UnstableApi
     public Optional<String> site() {
         return remote == null ? Optional.empty() : Optional.of(remote.site());
     }
@@ -193,6 +198,7 @@ public final class Instance {
      * Returns the name that selects this service in the instance's site: {@code orders--us} for an
      * instance of another site, and {@code orders} for one of this site.
      */
+    @UnstableApi
     public String qualifiedService() {
         return remote == null ? service : ServiceName.inSite(service, remote.site());
     }
@@ -249,6 +255,7 @@ public final class Instance {
      * Returns a copy that runs in another site. A node can hold such an instance, but it cannot
      * register it as its own.
      */
+    @UnstableApi
     public Instance withRemote(Remote remote) {
         checkService(ServiceName.inSite(service, remote.site()));
         return new Instance(service, id, host, port, secure, status, version, metadata, remote);
@@ -274,6 +281,7 @@ public final class Instance {
     }
 
     /** Returns whether the instance has a port, and {@link #PROBE} does not forbid checking it. */
+    @UnstableApi
     public boolean canBeProbed() {
         return port != 0 && !"false".equals(metadata.get(PROBE));
     }
@@ -316,6 +324,7 @@ public final class Instance {
      * @param weight the percentage of its usual failover calls that the site takes, from 0 to
      *     {@link SiteLink#FULL_WEIGHT}
      */
+    @UnstableApi
     public record Remote(
             String site, boolean isListed, boolean isFailover, int instancesBehind, int weight) {
         /** Describes an instance of a site that is not drained. */
@@ -354,12 +363,13 @@ public final class Instance {
      * @param site the other site in which the instance runs, or empty if it runs in this one
      * @param id the id of the instance
      */
-    public record Key(String service, Optional<String> site, String id) {
+    public record Key(String service, @UnstableApi Optional<String> site, String id) {
         /**
          * Checks the values, and converts the service to lower case.
          *
          * @throws IllegalArgumentException if no instance can have this key
          */
+        @UnstableApi
         public Key {
             service = checkService(service).toLowerCase(Locale.ROOT);
             if (site.isPresent()) {

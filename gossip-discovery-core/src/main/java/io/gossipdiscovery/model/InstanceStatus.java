@@ -3,6 +3,8 @@ package io.gossipdiscovery.model;
 /**
  * The announced status of an instance. Callers use UP instances, or DRAINING ones if they can use
  * no other.
+ *
+ * @since 0.1.0
  */
 public enum InstanceStatus {
     /** The instance accepts calls. */

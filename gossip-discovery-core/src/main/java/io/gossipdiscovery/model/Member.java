@@ -1,6 +1,9 @@
 package io.gossipdiscovery.model;
 
+import io.gossipdiscovery.annotation.UnstableApi;
+
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -14,21 +17,23 @@ import java.util.Optional;
  *     refuted the suspicion promptly
  * @param isSilent whether the member is DEAD without having refused a connection, so it may still
  *     run
+ * @since 0.1.0
  */
 public record Member(
         NodeId id,
         MemberStatus status,
         long incarnation,
-        Optional<NodeMetadata> metadata,
+        @UnstableApi Optional<NodeMetadata> metadata,
         boolean isFlapping,
-        boolean isUnresponsive,
-        boolean isSilent) {
+        @UnstableApi boolean isUnresponsive,
+        @UnstableApi boolean isSilent) {
 
     /**
      * Checks the values.
      *
      * @throws IllegalArgumentException if the incarnation is negative
      */
+    @UnstableApi
     public Member {
         Objects.requireNonNull(id, "id");
         Objects.requireNonNull(status, "status");
@@ -41,6 +46,7 @@ public record Member(
     /**
      * Creates a member with no record of repeated failures. If it is SUSPECT, it is unresponsive.
      */
+    @UnstableApi
     public Member(
             NodeId id, MemberStatus status, long incarnation, Optional<NodeMetadata> metadata) {
         this(id, status, incarnation, metadata, false, status == MemberStatus.SUSPECT, false);
@@ -54,6 +60,13 @@ public record Member(
         return firstInstance().map(Instance::name).orElseGet(() -> id.address().toString());
     }
 
+    /**
+     * Returns the member's labels, such as {@code zone}, or an empty map until they have arrived.
+     */
+    public Map<String, String> labels() {
+        return metadata.isPresent() ? metadata.get().labels() : Map.of();
+    }
+
     /** Returns the instance that the member registered first. */
     public Optional<Instance> firstInstance() {
         List<Instance> instances = instances();
@@ -61,6 +74,7 @@ public record Member(
     }
 
     /** Returns a copy with other metadata. */
+    @UnstableApi
     public Member withMetadata(NodeMetadata metadata) {
         return new Member(
                 id,
@@ -78,6 +92,7 @@ public record Member(
     }
 
     /** Returns the instances that the member holds for other processes, and its withdrawals. */
+    @UnstableApi
     public List<HeldInstance> held() {
         return metadata.isPresent() ? metadata.get().held() : List.of();
     }
@@ -85,16 +100,19 @@ public record Member(
     /**
      * Returns what the member says about its links to other sites. Empty unless it is a link node.
      */
+    @UnstableApi
     public List<SiteLink> links() {
         return metadata.isPresent() ? metadata.get().links() : List.of();
     }
 
     /** Returns the problems that the member announces about itself. */
+    @UnstableApi
     public List<NodeProblem> problems() {
         return metadata.isPresent() ? metadata.get().problems() : List.of();
     }
 
     /** Returns whether this member is live and has metadata, so the catalog lists its services. */
+    @UnstableApi
     public boolean isVisible() {
         return status.isLive() && metadata.isPresent();
     }

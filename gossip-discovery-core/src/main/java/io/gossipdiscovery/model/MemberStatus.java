@@ -3,6 +3,8 @@ package io.gossipdiscovery.model;
 /**
  * The status of a member. If two rumors about a member have the same incarnation (version number),
  * the status declared later in this enum wins (SWIM §4.2).
+ *
+ * @since 0.1.0
  */
 public enum MemberStatus {
     /** The member answers probes, as far as this node knows. */

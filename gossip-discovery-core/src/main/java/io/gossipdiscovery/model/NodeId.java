@@ -1,5 +1,7 @@
 package io.gossipdiscovery.model;
 
+import io.gossipdiscovery.annotation.UnstableApi;
+
 import org.jspecify.annotations.Nullable;
 
 import java.time.Instant;
@@ -11,10 +13,11 @@ import java.util.Objects;
  * @param address the address at which other nodes reach the process
  * @param generation a number based on the start time. Of two processes with the same address, the
  *     one with the higher number replaces the other
+ * @since 0.1.0
  */
 public record NodeId(Address address, long generation) implements Comparable<NodeId> {
     /** Upper bound for {@link #generation}. Packets with a higher value are dropped. */
-    public static final long MAX_GENERATION = 1L << 62;
+    @UnstableApi public static final long MAX_GENERATION = 1L << 62;
 
     /** Random bits appended to the start time, so that simultaneous starts get different ids. */
     private static final int RANDOM_BITS = 10;
@@ -24,6 +27,7 @@ public record NodeId(Address address, long generation) implements Comparable<Nod
      *
      * @throws IllegalArgumentException if the generation is not 1 to {@link #MAX_GENERATION}
      */
+    @UnstableApi
     public NodeId {
         Objects.requireNonNull(address, "address");
         if (generation < 1 || generation > MAX_GENERATION) {
@@ -37,6 +41,7 @@ public record NodeId(Address address, long generation) implements Comparable<Nod
      *
      * @param random distinguishes processes that start in the same millisecond
      */
+    @UnstableApi
     public static NodeId of(Address address, Instant start, int random) {
         long millis = Math.max(1, start.toEpochMilli());
         return new NodeId(address, (millis << RANDOM_BITS) + (random & (1 << RANDOM_BITS) - 1));

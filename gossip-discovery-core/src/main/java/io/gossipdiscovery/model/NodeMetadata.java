@@ -1,5 +1,6 @@
 package io.gossipdiscovery.model;
 
+import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.internal.common.Limits;
 
 import java.util.Comparator;
@@ -19,7 +20,9 @@ import java.util.TreeMap;
  * @param links the state of the node's links to other sites, sorted by the name of the other site
  * @param problems what the node has found wrong with itself, at most one of each kind, sorted by
  *     kind
+ * @since 0.1.0
  */
+@UnstableApi
 public record NodeMetadata(
         long version,
         SortedMap<String, String> labels,
@@ -27,7 +30,7 @@ public record NodeMetadata(
         List<HeldInstance> held,
         List<SiteLink> links,
         List<NodeProblem> problems) {
-    /** Label for the region or data centre. */
+    /** Label for the region or data center. */
     public static final String REGION = "region";
 
     /** Label for the availability zone or rack in the region. */

@@ -1,12 +1,16 @@
 package io.gossipdiscovery.model;
 
+import io.gossipdiscovery.annotation.UnstableApi;
+
 /**
  * A problem that a node has found in itself. It is part of the node's metadata, so that all other
  * nodes and the command line see it. Immutable.
  *
  * @param detail one or two English sentences that say what is affected, or what to do. Characters
  *     other than printable ASCII are replaced by question marks, and it is cut after 200 characters
+ * @since 0.1.0
  */
+@UnstableApi
 public record NodeProblem(ProblemKind kind, String detail) {
 
     private static final int MAX_CHARS = 200;

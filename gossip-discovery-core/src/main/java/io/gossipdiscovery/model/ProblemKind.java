@@ -1,6 +1,13 @@
 package io.gossipdiscovery.model;
 
-/** The kinds of problems that a node reports, the worst first. Later versions may add kinds. */
+import io.gossipdiscovery.annotation.UnstableApi;
+
+/**
+ * The kinds of problems that a node reports, the worst first. Later versions may add kinds.
+ *
+ * @since 0.1.0
+ */
+@UnstableApi
 public enum ProblemKind {
     /** Most of this application's calls to a service have failed for about 30 seconds. */
     CALLS_FAIL,

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.model;
 
+import io.gossipdiscovery.annotation.UnstableApi;
+
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
@@ -11,7 +13,9 @@ import java.util.Optional;
  *
  * @param service the name of the service, in the case that the caller has used
  * @param site the name of a site, or empty if the caller has named none
+ * @since 0.1.0
  */
+@UnstableApi
 public record ServiceName(String service, Optional<String> site) {
     private static final String SEPARATOR = "--";
 

@@ -1,7 +1,8 @@
 package io.gossipdiscovery.model;
 
+import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.internal.common.Limits;
-import io.gossipdiscovery.spi.Printable;
+import io.gossipdiscovery.internal.shared.Printable;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -14,14 +15,16 @@ import java.util.regex.Pattern;
  *
  * @param home the name of the link node's own site
  * @param site the name of the other site
- * @param order from 0. Sites with a lower number come first in the order of fail-over
+ * @param order from 0. Sites with a lower number come first in the order of failover
  * @param since when the state began, by the clock of the link node. It is only shown to people
  * @param roundTrip the usual time for a request and its answer; zero if it is unknown
  * @param problem what is wrong in English for people, such as "us uses another key", or an empty
  *     text. A link that works may have a problem with one service. Cut after 200 characters
  * @param homeWeight the percentage of its usual failover calls that the link node's own site takes
  *     from other sites, from 0 to {@link #FULL_WEIGHT}
+ * @since 0.1.0
  */
+@UnstableApi
 public record SiteLink(
         String home,
         String site,
@@ -45,13 +48,14 @@ public record SiteLink(
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9]*(-[a-z0-9]+)*");
 
     /** The state of a link, best first. */
+    @UnstableApi
     public enum State {
         /** The other site has answered in the last seconds. Callers trust its instances. */
         LINKED,
         /** The link node has just started, and waits for its first answer. */
         CONNECTING,
         /** The other site does not answer. Its instances get calls only if there are no others. */
-        SILENT,
+        DISCONNECTED,
         /** The link node imports nothing from the other site, so it does not ask it. */
         EXPORT_ONLY
     }

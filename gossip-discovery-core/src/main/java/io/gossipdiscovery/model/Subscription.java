@@ -3,6 +3,8 @@ package io.gossipdiscovery.model;
 /**
  * Handle for removing a registered watcher, subscriber or handler. Thread-safe. Only this library
  * implements this interface.
+ *
+ * @since 0.1.0
  */
 public interface Subscription extends AutoCloseable {
     /** Unregisters the callback. Does not wait for a running call to finish. */

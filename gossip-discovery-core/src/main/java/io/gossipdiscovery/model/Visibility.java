@@ -5,6 +5,7 @@ package io.gossipdiscovery.model;
  *
  * @param seen number of nodes that confirmed receiving the metadata
  * @param members number of other live nodes
+ * @since 0.1.0
  */
 public record Visibility(int seen, int members) {
     /**

@@ -1,12 +1,16 @@
 package io.gossipdiscovery.routing;
 
+import io.gossipdiscovery.annotation.UnstableApi;
+
 /**
  * A call that has started. Only its first end counts, which may be reported on any thread. A call
  * that never ends stops counting as running after 10 seconds, or after ten times the usual duration
  * of a call if that is longer.
  *
  * @param <T> the type that describes an instance
+ * @since 0.1.0
  */
+@UnstableApi
 public final class Call<T> {
     private final Caller<T> caller;
     private final T instance;

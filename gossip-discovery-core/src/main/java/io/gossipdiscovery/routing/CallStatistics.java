@@ -1,5 +1,7 @@
 package io.gossipdiscovery.routing;
 
+import io.gossipdiscovery.annotation.UnstableApi;
+
 import java.time.Duration;
 import java.util.Optional;
 
@@ -13,7 +15,9 @@ import java.util.Optional;
  * @param failures how many of these have failed. A declined call, such as one with status 404, has
  *     not
  * @param outlier present if the instance differs from its siblings beyond chance
+ * @since 0.1.0
  */
+@UnstableApi
 public record CallStatistics(
         double share,
         int running,
@@ -30,5 +34,6 @@ public record CallStatistics(
      * @param sinceNanos when the evidence became sufficient
      * @param why the comparison with its siblings, in English for people
      */
+    @UnstableApi
     public record Outlier(boolean isSlow, long sinceNanos, String why) {}
 }

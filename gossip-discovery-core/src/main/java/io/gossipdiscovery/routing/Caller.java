@@ -1,5 +1,6 @@
 package io.gossipdiscovery.routing;
 
+import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.routing.CallerEvent.Kind;
 import io.gossipdiscovery.routing.Level.Member;
@@ -54,7 +55,9 @@ import java.util.function.Function;
  * time on one monotonic clock, such as {@link System#nanoTime}. Thread-safe.
  *
  * @param <T> the type in which the HTTP or RPC client describes an instance
+ * @since 0.1.0
  */
+@UnstableApi
 public final class Caller<T> {
     /** The default for the longest time of an ejection. */
     public static final Duration DEFAULT_EJECTION_TIME = Duration.ofMinutes(5);
@@ -275,7 +278,7 @@ public final class Caller<T> {
 
     private List<Member<T>> select(Offer offer, List<Member<T>> all) {
         return offer == Offer.PREFERRED
-                ? FailOver.select(all, Member::candidate, it -> it.record().target, needed)
+                ? Failover.select(all, Member::candidate, it -> it.record().target, needed)
                 : all;
     }
 
@@ -475,7 +478,7 @@ public final class Caller<T> {
         }
         if (!site.isEmpty() && !hasLeftSite) {
             hasLeftSite = true;
-            String text = failOver(nowNanos).map(FailOver::text).orElse("a call goes to " + site);
+            String text = failover(nowNanos).map(Failover::text).orElse("a call goes to " + site);
             addEvent(Kind.FAILOVER_STARTED, called.record(), text);
         } else if (hasLeftSite && !isRecent(lastStandbyCallNanos, FAILOVER_PAUSE_NANOS, nowNanos)) {
             hasLeftSite = false;
@@ -526,6 +529,7 @@ public final class Caller<T> {
      * A request to try a connection to an instance, without sending anything. Report its result
      * exactly once with {@link Caller#checked}.
      */
+    @UnstableApi
     public static final class Check {
         final InstanceRecord record;
         final long startNanos;
@@ -647,7 +651,7 @@ public final class Caller<T> {
         Map<Target, Double> shares = shares(nowNanos);
         Set<Target> ejected = new HashSet<>(records.keySet());
         ejected.removeIf(it -> ejection(it, nowNanos).isEmpty());
-        return route.asCalled(shares.keySet(), ejected, failOver(nowNanos));
+        return route.asCalled(shares.keySet(), ejected, failover(nowNanos));
     }
 
     /** Returns the instances of the levels that get calls, with their shares under round robin. */
@@ -665,7 +669,7 @@ public final class Caller<T> {
         return byTarget;
     }
 
-    private Optional<FailOver> failOver(long nowNanos) {
+    private Optional<Failover> failover(long nowNanos) {
         Map<String, Double> sites = new LinkedHashMap<>();
         Map<Target, Double> shares = shares(nowNanos);
         int here = 0;
@@ -679,7 +683,7 @@ public final class Caller<T> {
         }
         return sites.isEmpty() || isKeptInSite
                 ? Optional.empty()
-                : Optional.of(new FailOver(here, needed, sites));
+                : Optional.of(new Failover(here, needed, sites));
     }
 
     private static boolean isRecent(@Nullable Long nanos, long limitNanos, long nowNanos) {

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.routing;
 
+import io.gossipdiscovery.annotation.UnstableApi;
+
 /**
  * A change in the decisions of a {@link Caller} that people should learn about.
  *
@@ -8,9 +10,12 @@ package io.gossipdiscovery.routing;
  *     the call
  * @param text the evidence or the new state, in English for people. For {@code EJECTED}, it is the
  *     name of a {@link ConnectionFailure}
+ * @since 0.1.0
  */
+@UnstableApi
 public record CallerEvent(Kind kind, Target target, String text) {
     /** The kinds of events. Later versions may add some. */
+    @UnstableApi
     public enum Kind {
         /** A check has confirmed that the caller cannot connect to the instance. */
         EJECTED,

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.routing;
 
+import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.model.SiteLink;
 
 import java.util.Objects;
@@ -21,7 +22,9 @@ import java.util.Objects;
  *     same version, and the last instance of a version is offered even if it is ejected
  * @param isInZone whether the instance is in a zone that the caller prefers
  * @param <T> the type in which the caller's HTTP or RPC client describes an instance
+ * @since 0.1.0
  */
+@UnstableApi
 public record Candidate<T>(
         T instance,
         Priority priority,

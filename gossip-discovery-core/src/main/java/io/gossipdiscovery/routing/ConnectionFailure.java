@@ -1,6 +1,13 @@
 package io.gossipdiscovery.routing;
 
-/** How the connection to an instance failed. Error responses and read timeouts do not count. */
+import io.gossipdiscovery.annotation.UnstableApi;
+
+/**
+ * How the connection to an instance failed. Error responses and read timeouts do not count.
+ *
+ * @since 0.1.0
+ */
+@UnstableApi
 public enum ConnectionFailure {
     /** The connection was refused, or there is no route to the host. */
     REFUSED,

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.routing;
 
+import io.gossipdiscovery.annotation.UnstableApi;
+
 /**
  * The state of an instance to which a caller cannot connect. Immutable.
  *
@@ -7,7 +9,9 @@ package io.gossipdiscovery.routing;
  * @param failures number of connections that have failed since the ejection began, including checks
  * @param sinceNanos when the ejection began
  * @param lastNanos when the latest connection failed
+ * @since 0.1.0
  */
+@UnstableApi
 public record Ejection(ConnectionFailure failure, int failures, long sinceNanos, long lastNanos) {
     Ejection failedAgain(ConnectionFailure latest, long nowNanos) {
         return new Ejection(latest, failures + 1, sinceNanos, nowNanos);

@@ -1,6 +1,13 @@
 package io.gossipdiscovery.routing;
 
-/** How a {@link Call} has ended. */
+import io.gossipdiscovery.annotation.UnstableApi;
+
+/**
+ * How a {@link Call} has ended.
+ *
+ * @since 0.1.0
+ */
+@UnstableApi
 public enum Outcome {
     /** The instance has done the work, as with HTTP status 2xx. */
     SUCCESS,

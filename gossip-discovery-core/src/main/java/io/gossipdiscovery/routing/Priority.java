@@ -1,6 +1,13 @@
 package io.gossipdiscovery.routing;
 
-/** The order in which the instances of a service get calls. */
+import io.gossipdiscovery.annotation.UnstableApi;
+
+/**
+ * The order in which the instances of a service get calls.
+ *
+ * @since 0.1.0
+ */
+@UnstableApi
 public enum Priority {
     /** The instance runs in this site, and nothing is known against it. */
     HEALTHY,

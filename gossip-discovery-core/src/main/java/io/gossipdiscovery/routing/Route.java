@@ -1,5 +1,6 @@
 package io.gossipdiscovery.routing;
 
+import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.model.Instance;
@@ -16,6 +17,8 @@ import java.util.function.Function;
 /**
  * The instances of a service that get calls, and the reason for each one that is left out.
  * Immutable. A {@link Router} returns the same object while nothing changes.
+ *
+ * @since 0.1.0
  */
 public final class Route {
     static final Route EMPTY = of(List.of(), 1, Map.of(), List.of());
@@ -32,7 +35,7 @@ public final class Route {
     private final Map<CatalogEntry, Reason> leftOut;
     private final Map<CatalogEntry, Reason> remoteLeftOut;
     private final boolean isFallback;
-    private final Optional<FailOver> failOver;
+    private final Optional<Failover> failover;
 
     private Route(
             List<Candidate<CatalogEntry>> candidates,
@@ -40,12 +43,12 @@ public final class Route {
             Map<CatalogEntry, Reason> reasons,
             List<CatalogEntry> remote,
             List<Candidate<CatalogEntry>> called,
-            Optional<FailOver> failOver) {
+            Optional<Failover> failover) {
         this.candidates = List.copyOf(candidates);
         this.needed = needed;
         this.reasons = reasons;
         this.remote = remote;
-        this.failOver = failOver;
+        this.failover = failover;
         this.entries = called.stream().map(Candidate::instance).toList();
         this.instances = entries.stream().map(CatalogEntry::instance).toList();
         this.isFallback =
@@ -73,12 +76,12 @@ public final class Route {
             Map<CatalogEntry, Reason> reasons,
             List<CatalogEntry> remote) {
         List<Candidate<CatalogEntry>> called =
-                FailOver.select(candidates, it -> it, Route::targetOf, needed);
-        return new Route(candidates, needed, reasons, remote, called, FailOver.of(called, needed));
+                Failover.select(candidates, it -> it, Route::targetOf, needed);
+        return new Route(candidates, needed, reasons, remote, called, Failover.of(called, needed));
     }
 
     /** Returns this route as a {@link Caller} follows it. */
-    Route asCalled(Set<Target> called, Set<Target> ejected, Optional<FailOver> failOver) {
+    Route asCalled(Set<Target> called, Set<Target> ejected, Optional<Failover> failover) {
         Set<CatalogEntry> listed = new HashSet<>(entries);
         Map<CatalogEntry, Reason> seen = new LinkedHashMap<>(reasons);
         for (Candidate<CatalogEntry> it : candidates) {
@@ -93,7 +96,7 @@ public final class Route {
                         .filter(it -> seen.containsKey(it.instance()))
                         .filter(it -> called.contains(targetOf(it)))
                         .toList();
-        return new Route(candidates, needed, seen, remote, chosen, failOver);
+        return new Route(candidates, needed, seen, remote, chosen, failover);
     }
 
     private static Target targetOf(Candidate<CatalogEntry> candidate) {
@@ -101,6 +104,7 @@ public final class Route {
     }
 
     /** Why an instance gets no calls. Later versions may add reasons. */
+    @UnstableApi
     public enum Reason {
         /** A filter of the caller rejects the instance. */
         FILTERED("a filter of this application excludes it"),
@@ -120,14 +124,14 @@ public final class Route {
         /** Most calls to the instance and its siblings fail, and another priority does better. */
         FAILING("most calls to it have failed"),
         /** The node of the instance was declared dead. It is only a last resort. */
-        LOST("its node was declared dead"),
+        DEAD("its node was declared dead"),
 
         /** No node vouches for the instance, and a check could not connect to its port. */
-        SUSPENDED("no node vouches for it, and its port accepts no connection"),
+        UNREACHABLE("no node vouches for it, and its port accepts no connection"),
         /** The caller could not connect to the instance. */
         EJECTED("this application could not connect to it"),
         /** The instance runs in another site, which is not linked now. It is only a last resort. */
-        SITE_SILENT("its site is silent"),
+        SITE_DISCONNECTED("its site is silent"),
         /** The instance runs in a site that an operator has drained. It is only a last resort. */
         SITE_DRAINED("its site is drained"),
 
@@ -164,11 +168,13 @@ public final class Route {
      * Returns the instances of all priorities, for a {@link Caller}. That includes those which get
      * calls only if the others fail.
      */
+    @UnstableApi
     public List<Candidate<CatalogEntry>> candidates() {
         return candidates;
     }
 
     /** Returns the {@link #candidates} with another description of each instance. */
+    @UnstableApi
     public <T> List<Candidate<T>> candidates(Function<Instance, T> description) {
         return candidates.stream()
                 .map(it -> it.withInstance(description.apply(it.instance().instance())))
@@ -176,11 +182,13 @@ public final class Route {
     }
 
     /** Returns the number of instances below which those of other sites stand in; at least 1. */
+    @UnstableApi
     public int needed() {
         return needed;
     }
 
     /** Returns each other live or lost instance of the service, and why it gets no calls. */
+    @UnstableApi
     public Map<CatalogEntry, Reason> leftOut() {
         return leftOut;
     }
@@ -189,13 +197,15 @@ public final class Route {
      * Returns each {@linkplain Catalog#remote remote} instance that gets no calls, and why. {@link
      * #leftOut} does not have them.
      */
+    @UnstableApi
     public Map<CatalogEntry, Reason> remoteLeftOut() {
         return remoteLeftOut;
     }
 
     /** Returns which calls go to {@linkplain Catalog#remote remote} instances. Empty if none do. */
-    public Optional<FailOver> failOver() {
-        return failOver;
+    @UnstableApi
+    public Optional<Failover> failover() {
+        return failover;
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.routing;
 
+import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.PortStatus;
@@ -32,7 +33,7 @@ import java.util.stream.Stream;
  *   <li><em>Standby</em> are the {@code UP} instances of the {@linkplain Catalog#remote other
  *       sites}, in the order of those sites.
  *   <li>A <em>last resort</em> is, in this order, an instance that is flapping, suspect, draining,
- *       {@linkplain Catalog#lost lost}, in a silent site, or in a site whose weight is 0.
+ *       {@linkplain Catalog#dead dead}, in a silent site, or in a site whose weight is 0.
  * </ol>
  *
  * <p>A fault of discovery must not overload the remaining instances. So if the healthy instances
@@ -41,11 +42,13 @@ import java.util.stream.Stream;
  * threshold.
  *
  * <p>An instance has no priority, and never gets calls, if a filter rejects it, if it has no port,
- * if it is {@linkplain PortStatus#SUSPENDED suspended}, or if it is neither {@code UP} nor {@code
+ * if it is {@linkplain PortStatus#UNREACHABLE suspended}, or if it is neither {@code UP} nor {@code
  * DRAINING}.
  *
  * <p>Thread-safe, and takes no lock while nothing changes. Each {@code with} method returns a new
  * router. Keep it, because it remembers its routes.
+ *
+ * @since 0.1.0
  */
 public final class Router {
     /** The cache is cleared once it holds this many routes more than there are names. */
@@ -57,8 +60,8 @@ public final class Router {
                     Reason.FLAPPING,
                     Reason.SUSPECT,
                     Reason.DRAINING,
-                    Reason.LOST,
-                    Reason.SITE_SILENT,
+                    Reason.DEAD,
+                    Reason.SITE_DISCONNECTED,
                     Reason.SITE_DRAINED);
 
     private final Predicate<Instance> filter;
@@ -97,12 +100,14 @@ public final class Router {
     }
 
     /** Returns a router that keeps instances without a port, for lists that nobody calls. */
+    @UnstableApi
     public Router withInstancesWithoutPort() {
         return new Router(filter, false, failsOver);
     }
 
     /** Returns a router that does not replace missing instances by those of other sites. */
-    public Router withoutFailOver() {
+    @UnstableApi
+    public Router withoutFailover() {
         return new Router(filter, needsPort, false);
     }
 
@@ -113,7 +118,7 @@ public final class Router {
      */
     public Route route(Catalog catalog, String service) {
         List<CatalogEntry> live = catalog.all(service);
-        List<CatalogEntry> lost = catalog.lost(service);
+        List<CatalogEntry> lost = catalog.dead(service);
         List<CatalogEntry> remote = failsOver ? catalog.remote(service) : List.of();
         if (live.isEmpty() && lost.isEmpty() && remote.isEmpty()) {
             return Route.EMPTY;
@@ -149,7 +154,7 @@ public final class Router {
         }
         List<CatalogEntry> here = Stream.concat(live.stream(), lost.stream()).toList();
         applyPanicThreshold(here, reasons, checks);
-        int needed = remote.isEmpty() ? 1 : FailOver.needed(live);
+        int needed = remote.isEmpty() ? 1 : Failover.needed(live);
         List<Candidate<CatalogEntry>> candidates = new ArrayList<>();
         for (CatalogEntry entry : here) {
             Reason reason = reasons.get(entry);
@@ -197,7 +202,9 @@ public final class Router {
 
     private static boolean isAnswering(
             CatalogEntry entry, @Nullable Reason reason, Map<Instance, PortStatus> checks) {
-        return (reason == Reason.SUSPECT || reason == Reason.LOST || reason == Reason.SITE_SILENT)
+        return (reason == Reason.SUSPECT
+                        || reason == Reason.DEAD
+                        || reason == Reason.SITE_DISCONNECTED)
                 && entry.isUp()
                 && checks.get(entry.instance()) == PortStatus.ANSWERING;
     }
@@ -213,14 +220,14 @@ public final class Router {
         if (needsPort && entry.instance().port() == 0) {
             return Reason.NO_PORT;
         }
-        if (!checks.isEmpty() && checks.get(entry.instance()) == PortStatus.SUSPENDED) {
-            return Reason.SUSPENDED;
+        if (!checks.isEmpty() && checks.get(entry.instance()) == PortStatus.UNREACHABLE) {
+            return Reason.UNREACHABLE;
         }
         if (entry.status() == MemberStatus.DEAD) {
-            return Reason.LOST;
+            return Reason.DEAD;
         }
         if (entry.status() == MemberStatus.SUSPECT) {
-            return entry.site().isPresent() ? Reason.SITE_SILENT : Reason.SUSPECT;
+            return entry.site().isPresent() ? Reason.SITE_DISCONNECTED : Reason.SUSPECT;
         }
         if (entry.isDraining()) {
             return Reason.DRAINING;
@@ -244,7 +251,7 @@ public final class Router {
         }
         // An instance that was stopping before its node fell silent has probably ended.
         boolean hasProbablyEnded = reason == Reason.SUSPECT && entry.isDraining();
-        int rank = LAST_RESORTS.indexOf(hasProbablyEnded ? Reason.LOST : reason);
+        int rank = LAST_RESORTS.indexOf(hasProbablyEnded ? Reason.DEAD : reason);
         if (rank >= 0) {
             candidates.add(candidate.withPriority(Priority.LAST_RESORT, rank));
         } else if (reason == Reason.STANDBY) {

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.routing;
 
+import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.model.Instance;
 
 import java.util.Locale;
@@ -10,7 +11,9 @@ import java.util.Locale;
  *
  * @param host an IP address or a host name
  * @param port the port of the instance
+ * @since 0.1.0
  */
+@UnstableApi
 public record Target(String host, int port) {
     /** Converts the host to lower case, and removes the brackets of an IPv6 address. */
     public Target {

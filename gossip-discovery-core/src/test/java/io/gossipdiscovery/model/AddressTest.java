@@ -45,7 +45,7 @@ class AddressTest {
                 ":80",
                 "",
             })
-    void aHostNameIsRefusedWithoutALookUp(String text) {
+    void aHostNameIsRefusedWithoutALookup(String text) {
         assertThatIllegalArgumentException().isThrownBy(() -> Address.parse(text));
     }
 

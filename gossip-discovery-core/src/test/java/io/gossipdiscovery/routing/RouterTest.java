@@ -39,7 +39,7 @@ class RouterTest {
     void eachGroupIsCalledOnlyIfAllBetterOnesAreEmpty() {
         add("up", "suspect", "draining", "lost", "down");
         assertThat(route().leftOut().values())
-                .containsExactly(Reason.SUSPECT, Reason.DRAINING, Reason.NOT_UP, Reason.LOST);
+                .containsExactly(Reason.SUSPECT, Reason.DRAINING, Reason.NOT_UP, Reason.DEAD);
 
         for (int best = 0; best <= 3; best++) {
             assertThat(called()).containsExactly(best);

@@ -41,7 +41,7 @@ public final class SitesDemonstration {
             """
 
             Press a key, then Enter, and watch the page:
-              k  kill an instance in eu. Once: spill-over. Twice: fail-over
+              k  kill an instance in eu. Once: spill-over. Twice: failover
               n  start a new instance in eu: the way back
               l  kill the link node of us, so that the site is silent. Again: start it
               c  count where 20 calls go
@@ -184,8 +184,7 @@ public final class SitesDemonstration {
     private void startLinkOfEu() throws IOException {
         startLink(
                 eu,
-                "--link us --url http://127.0.0.1:%d --fail-over sample-app"
-                        .formatted(us.linkPort));
+                "--link us --url http://127.0.0.1:%d --failover sample-app".formatted(us.linkPort));
     }
 
     private void startLinkOfUs() throws IOException {
@@ -243,7 +242,7 @@ public final class SitesDemonstration {
         running.remove(name).destroyForcibly().onExit().join();
     }
 
-    /** Returns the number of a service's instances that run and get calls, without fail-over. */
+    /** Returns the number of a service's instances that run and get calls, without failover. */
     private long count(String service) {
         String json = get("/actuator/gossip/" + service).orElse("").split("\"remote\":")[0];
         return Pattern.compile("\"callable\":true").matcher(json).results().count();

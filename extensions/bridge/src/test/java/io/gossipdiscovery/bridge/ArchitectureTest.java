@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 
-import io.gossipdiscovery.spi.BackgroundLog;
+import io.gossipdiscovery.bridge.internal.Bridge;
+import io.gossipdiscovery.internal.shared.BackgroundLog;
 
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
@@ -23,12 +23,11 @@ class ArchitectureTest {
                     .importUrl(Bridge.class.getProtectionDomain().getCodeSource().getLocation());
 
     @Test
-    void theBridgeUsesOnlyTheApiOfTheCoreAndTheStarter() {
+    void theBridgeUsesOnlyTheApiAndTheSharedInternals() {
         noClasses()
                 .should()
                 .dependOnClassesThat()
-                .resideInAnyPackage(
-                        "io.gossipdiscovery.internal..", "io.gossipdiscovery.spring.internal..")
+                .haveNameMatching("io\\.gossipdiscovery\\.(spring\\.)?internal\\.(?!shared\\.).*")
                 .check(CLASSES);
     }
 
@@ -50,26 +49,6 @@ class ArchitectureTest {
                 .should()
                 .beFreeOfCycles()
                 .check(CLASSES);
-    }
-
-    @Test
-    void noPublicSignatureNamesAnInternalTypeOrALibrary() {
-        assertThat(
-                        CLASSES.stream()
-                                .filter(type -> !type.getName().contains(".internal."))
-                                .filter(type -> type.getModifiers().contains(JavaModifier.PUBLIC))
-                                .flatMap(type -> type.getMembers().stream())
-                                .filter(
-                                        member ->
-                                                member.getModifiers().contains(JavaModifier.PUBLIC))
-                                .flatMap(member -> member.getAllInvolvedRawTypes().stream())
-                                .map(JavaClass::getName))
-                .contains(BridgeConfig.class.getName())
-                .allMatch(
-                        name ->
-                                !name.contains(".")
-                                        || name.matches("(\\[L)?(java|io\\.gossipdiscovery)\\..*"))
-                .noneMatch(name -> name.contains(".internal."));
     }
 
     /** Writing to SLF4J's own loggers may block the thread, for example an event loop. */

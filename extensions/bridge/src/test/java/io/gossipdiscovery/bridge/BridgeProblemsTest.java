@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.bridge.internal.Bridge;
+import io.gossipdiscovery.bridge.internal.config.Api;
+import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
 import io.gossipdiscovery.bridge.internal.registry.EurekaRegistration;
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeProblem;
@@ -22,8 +26,7 @@ class BridgeProblemsTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
-    private final GossipDiscovery node =
-            GossipDiscovery.start(GossipConfig.local().bind("127.0.0.1", 0));
+    private final GossipDiscovery node = NodeAccess.start(NodeConfig.local().bind("127.0.0.1", 0));
 
     @AfterEach
     void close() {

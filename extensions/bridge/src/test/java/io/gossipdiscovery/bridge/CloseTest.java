@@ -3,7 +3,11 @@ package io.gossipdiscovery.bridge;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.bridge.internal.Bridge;
+import io.gossipdiscovery.bridge.internal.config.Api;
+import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +19,7 @@ class CloseTest {
     /** Repeats, because the bridge's thread must still be busy with its start. */
     @Test
     void aBusyBridgeClosesItsPort() {
-        try (GossipDiscovery node = GossipDiscovery.start(GossipConfig.local())) {
+        try (GossipDiscovery node = NodeAccess.start(NodeConfig.local())) {
             for (int i = 0; i < 50; i++) {
                 Bridge bridge =
                         Bridge.start(node, BridgeConfig.create().withPort(Api.PROMETHEUS, "0"));

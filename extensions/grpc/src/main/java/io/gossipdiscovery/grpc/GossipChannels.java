@@ -26,6 +26,8 @@ import java.util.concurrent.locks.LockSupport;
  *
  * <p>Only the credentials decide about TLS. The server's certificate must have the name of the
  * service as a DNS name: {@code ledger} for {@code gossip:///ledger--us}, too.
+ *
+ * @since 0.1.0
  */
 public final class GossipChannels {
     private GossipChannels() {}

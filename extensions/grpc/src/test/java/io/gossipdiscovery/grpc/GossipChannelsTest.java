@@ -10,8 +10,9 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Site;
-import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.diagnostics.Problem;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -67,7 +68,7 @@ import javax.net.ssl.TrustManagerFactory;
 class GossipChannelsTest {
     private static final String ORDERS = "gossip:///orders";
     private static final ChannelCredentials PLAIN = InsecureChannelCredentials.create();
-    private static final GossipConfig CONFIG = GossipConfig.lan().bind("127.0.0.1", 0);
+    private static final NodeConfig CONFIG = NodeConfig.lan().bind("127.0.0.1", 0);
 
     private final List<Runnable> cleanUp = new ArrayList<>();
     private final GossipDiscovery node = node(CONFIG);
@@ -94,7 +95,7 @@ class GossipChannelsTest {
     }
 
     @Test
-    void callsFailOverAndComeBack() throws IOException {
+    void callsFailoverAndComeBack() throws IOException {
         Instance a = register("a");
         node.held()
                 .announce(
@@ -305,7 +306,7 @@ class GossipChannelsTest {
                 it -> it.id().equals("b") || Integer.parseInt(it.version()) > 1;
         Router router = Router.create().withFilter(filter);
         ManagedChannel channel = build(GossipChannels.newBuilder(node, router, ORDERS, PLAIN));
-        awaitUnavailable(channel, "The look-up failed: java.lang.NumberFormatException");
+        awaitUnavailable(channel, "The lookup failed: java.lang.NumberFormatException");
 
         node.register(a.withVersion("1"));
         awaitTurns(channel, "b");
@@ -313,7 +314,7 @@ class GossipChannelsTest {
 
     @Test
     void aKilledServerLeavesAndItsSuccessorIsCalled() throws IOException {
-        GossipConfig joining = CONFIG.seeds(node.self().address().toString());
+        NodeConfig joining = CONFIG.seeds(node.self().address().toString());
         GossipDiscovery killed = node(joining);
         Server server = server("killed");
         killed.register(instance("a", server));
@@ -439,8 +440,8 @@ class GossipChannelsTest {
         awaitTurns(build(Grpc.newChannelBuilder(target, PLAIN)), "a");
     }
 
-    private GossipDiscovery node(GossipConfig config) {
-        GossipDiscovery started = GossipDiscovery.start(config);
+    private GossipDiscovery node(NodeConfig config) {
+        GossipDiscovery started = NodeAccess.start(config);
         cleanUp.add(0, started::close);
         return started;
     }

@@ -1,9 +1,9 @@
 package io.gossipdiscovery.test;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.node.MemoryNetwork;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.spi.node.MemoryNetwork;
 import io.gossipdiscovery.test.internal.MemoryCluster;
 
 import java.time.Duration;
@@ -20,16 +20,19 @@ import java.util.stream.Stream;
  * but has no number. Thread-safe, but tests that change the same cluster must not run in parallel.
  * A number without a node causes an {@link IndexOutOfBoundsException}. Only this library implements
  * this interface.
+ *
+ * @since 0.1.0
  */
 public interface GossipTestCluster extends AutoCloseable {
     /**
      * Starts a cluster on a new network in memory. Does not wait until the nodes know each other.
-     *
-     * @param config configuration of each node. Its bind address is ignored
      */
-    static GossipTestCluster start(GossipConfig config, int nodes) {
+    static GossipTestCluster start(int nodes) {
         return MemoryCluster.start(
-                new MemoryNetwork(), config, Collections.nCopies(nodes, List.of()), Stream::empty);
+                new MemoryNetwork(),
+                NodeConfig.local(),
+                Collections.nCopies(nodes, List.of()),
+                Stream::empty);
     }
 
     /** Returns the number of nodes, including stopped ones, without the application's node. */

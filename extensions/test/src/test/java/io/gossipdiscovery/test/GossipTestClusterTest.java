@@ -5,12 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.internal.encryption.EncryptionKey;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.node.MemoryNetwork;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
-import io.gossipdiscovery.spi.node.MemoryNetwork;
 import io.gossipdiscovery.test.internal.MemoryCluster;
 
 import org.junit.jupiter.api.AfterEach;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -30,7 +32,7 @@ class GossipTestClusterTest {
             List.of(List.of(stock(0)), List.of(stock(1)), List.of(stock(2)), List.of(stock(3)));
 
     private final GossipTestCluster cluster =
-            MemoryCluster.start(new MemoryNetwork(), GossipConfig.local(), OFFERED, Stream::empty);
+            MemoryCluster.start(new MemoryNetwork(), NodeConfig.local(), OFFERED, Stream::empty);
 
     @BeforeAll
     void awaitCluster() {
@@ -141,7 +143,7 @@ class GossipTestClusterTest {
 
     @Test
     void twoClustersNeverMeet() {
-        try (GossipTestCluster other = GossipTestCluster.start(GossipConfig.local(), 2)) {
+        try (GossipTestCluster other = GossipTestCluster.start(2)) {
             other.register(0, Instance.of("stock", "other", "127.0.0.1", 1));
             other.awaitConverged();
             cluster.awaitConverged();
@@ -154,13 +156,18 @@ class GossipTestClusterTest {
 
     @Test
     void packetsCanBeEncrypted() {
-        GossipConfig config = GossipConfig.local().key(EncryptionKey.generate());
-        try (GossipTestCluster encrypted = GossipTestCluster.start(config, 3)) {
+        NodeConfig config = NodeConfig.local().key(EncryptionKey.generate());
+        try (GossipTestCluster encrypted =
+                MemoryCluster.start(
+                        new MemoryNetwork(),
+                        config,
+                        Collections.nCopies(3, List.of()),
+                        Stream::empty)) {
             encrypted.register(0, stock(0));
             encrypted.awaitConverged();
 
             assertThat(seenBy(encrypted.node(2))).containsExactly("0");
-            assertThat(encrypted.node(2).diagnostics().encryption().acceptsPlain()).isFalse();
+            assertThat(NodeAccess.inspect(encrypted.node(2)).encryption().acceptsPlain()).isFalse();
         }
     }
 

@@ -7,16 +7,22 @@ import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.domain.JavaMember;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.JavaType;
+import com.tngtech.archunit.core.domain.properties.CanBeAnnotated;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 
+import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.internal.node.RunningNode;
 
 import org.junit.jupiter.api.Test;
 
-import java.util.Collection;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -26,6 +32,8 @@ import java.util.stream.Stream;
 class PublicApiTest {
     private static final String INTERNAL = ".*io\\.gossipdiscovery\\.(\\w+\\.)*internal\\..*";
 
+    private static final Predicate<CanBeAnnotated> STABLE =
+            it -> !it.isAnnotatedWith(UnstableApi.class);
     private static final List<JavaClass> API =
             new ClassFileImporter()
                             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
@@ -43,6 +51,44 @@ class PublicApiTest {
         assertThat(API.stream().flatMap(PublicApiTest::internalSignatures)).isEmpty();
     }
 
+    /** Otherwise, a change of the unstable type would break the stable signature. */
+    @Test
+    void noStableSignatureNamesAnUnstableType() {
+        assertThat(API)
+                .filteredOn(STABLE)
+                .isNotEmpty()
+                .flatMap(type -> signaturesWith(STABLE.negate(), type, STABLE).toList())
+                .isEmpty();
+    }
+
+    @Test
+    void theTypesWithinAnUnstableTypeAreMarkedToo() {
+        assertThat(API)
+                .filteredOn(type -> type.getEnclosingClass().filter(STABLE.negate()).isPresent())
+                .isNotEmpty()
+                .noneMatch(STABLE);
+    }
+
+    @Test
+    void theFirstPagesNameNoUnstableType() throws IOException {
+        String pages =
+                Files.readString(Path.of("../../README.md"))
+                        + Files.readString(Path.of("../../docs/guide/start.md"));
+        List<String> wordsInCode =
+                Pattern.compile("(?s)```java.*?```|`[^`\\n]+`")
+                        .matcher(pages)
+                        .results()
+                        .flatMap(code -> Stream.of(code.group().split("\\W+")))
+                        .toList();
+
+        assertThat(wordsInCode).contains("DiscoveryClient");
+        assertThat(API)
+                .filteredOn(STABLE.negate())
+                .extracting(JavaClass::getSimpleName)
+                .isNotEmpty()
+                .doesNotContainAnyElementsOf(wordsInCode);
+    }
+
     @Test
     void anInternalTypeIsFoundAlsoAsATypeArgument() {
         assertThat(internalSignatures(new ClassFileImporter().importClass(Leaking.class)))
@@ -54,6 +100,14 @@ class PublicApiTest {
     }
 
     private static Stream<String> internalSignatures(JavaClass type) {
+        return signaturesWith(it -> it.getName().matches(INTERNAL), type, member -> true);
+    }
+
+    /** Returns the supertypes and the checked members of a type that name a forbidden type. */
+    private static Stream<String> signaturesWith(
+            Predicate<? super JavaClass> forbidden,
+            JavaClass type,
+            Predicate<? super JavaMember> checked) {
         Stream<JavaType> declared =
                 Stream.of(
                                 type.getSuperclass().stream(),
@@ -61,22 +115,20 @@ class PublicApiTest {
                                 type.getTypeParameters().stream())
                         .flatMap(it -> it);
         Stream<String> ofType =
-                declared.filter(it -> hasInternal(it.getAllInvolvedRawTypes()))
+                declared.filter(it -> it.getAllInvolvedRawTypes().stream().anyMatch(forbidden))
                         .map(it -> type.getName() + ": " + it.getName());
         Stream<String> ofMembers =
                 type.getMembers().stream()
                         .filter(member -> isVisible(member.getModifiers()))
+                        .filter(checked)
                         .filter(
                                 member ->
-                                        hasInternal(member.getAllInvolvedRawTypes())
+                                        member.getAllInvolvedRawTypes().stream().anyMatch(forbidden)
                                                 || member instanceof JavaCodeUnit code
-                                                        && hasInternal(code.getExceptionTypes()))
+                                                        && code.getExceptionTypes().stream()
+                                                                .anyMatch(forbidden))
                         .map(JavaMember::getFullName);
         return Stream.concat(ofType, ofMembers);
-    }
-
-    private static boolean hasInternal(Collection<JavaClass> types) {
-        return types.stream().anyMatch(type -> type.getName().matches(INTERNAL));
     }
 
     private static boolean isVisible(JavaClass type) {

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.internal.callbacks;
 
-import io.gossipdiscovery.spi.BackgroundLog;
+import io.gossipdiscovery.internal.shared.BackgroundLog;
 
 import org.slf4j.Logger;
 

@@ -1,13 +1,13 @@
 package io.gossipdiscovery.internal.callbacks;
 
 import io.gossipdiscovery.internal.common.Limits;
+import io.gossipdiscovery.internal.shared.BackgroundLog;
+import io.gossipdiscovery.internal.shared.LruMap;
 import io.gossipdiscovery.messaging.EventQueue;
 import io.gossipdiscovery.messaging.EventsLost;
 import io.gossipdiscovery.messaging.UserEvent;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.Subscription;
-import io.gossipdiscovery.spi.BackgroundLog;
-import io.gossipdiscovery.spi.LruMap;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

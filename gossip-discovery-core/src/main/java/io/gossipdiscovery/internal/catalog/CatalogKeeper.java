@@ -1,8 +1,8 @@
 package io.gossipdiscovery.internal.catalog;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.internal.shared.TcpProbe;
 import io.gossipdiscovery.model.Member;
-import io.gossipdiscovery.spi.TcpProbe;
 
 import java.time.Duration;
 import java.util.HashMap;

@@ -248,7 +248,8 @@ final class HeldCatalog {
         Optional<String> site = held.instance().site();
         boolean hasLostTouch =
                 site.isPresent()
-                        ? stateOfLink(holder, site.get()).equals(Optional.of(SiteLink.State.SILENT))
+                        ? stateOfLink(holder, site.get())
+                                .equals(Optional.of(SiteLink.State.DISCONNECTED))
                         : held.holding() == Holding.EXPIRED
                                 || held.holding() == Holding.UNREACHABLE;
         return hasLostTouch && !held.isWithdrawn() && held.instance().canBeProbed();

@@ -118,7 +118,7 @@ public final class MemberCatalog implements Catalog {
     }
 
     @Override
-    public List<CatalogEntry> lost(String service) {
+    public List<CatalogEntry> dead(String service) {
         return findHere(lost, service);
     }
 

@@ -2,10 +2,10 @@ package io.gossipdiscovery.internal.catalog;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.PortStatus;
+import io.gossipdiscovery.internal.shared.TcpProbe;
+import io.gossipdiscovery.internal.shared.TcpProbe.Result;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.spi.TcpProbe;
-import io.gossipdiscovery.spi.TcpProbe.Result;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -212,7 +212,7 @@ public final class PortChecks {
         Map<Instance, PortStatus> verdicts = new HashMap<>();
         for (Port port : ports.values()) {
             if (port.hasRefused || port.silences > 0) {
-                port.entries.forEach(it -> verdicts.put(it.instance(), PortStatus.SUSPENDED));
+                port.entries.forEach(it -> verdicts.put(it.instance(), PortStatus.UNREACHABLE));
             } else if (port.last == Result.ACCEPTED && !port.isDiscredited) {
                 // An expired lease is more than a fault of discovery, or self-preservation would
                 // apply.

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.internal.common;
 
-import io.gossipdiscovery.spi.Printable;
+import io.gossipdiscovery.internal.shared.Printable;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,10 +1,10 @@
 package io.gossipdiscovery.internal.encryption;
 
-import io.gossipdiscovery.config.BindConfig;
-import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.config.SecurityConfig;
-import io.gossipdiscovery.spi.BackgroundLog;
-import io.gossipdiscovery.spi.SecretFile;
+import io.gossipdiscovery.internal.shared.BackgroundLog;
+import io.gossipdiscovery.internal.shared.SecretFile;
+import io.gossipdiscovery.internal.shared.config.BindConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.config.SecurityConfig;
 
 import org.slf4j.Logger;
 
@@ -26,7 +26,7 @@ public final class KeySource {
     private List<String> latest = List.of();
     private String problem = "";
 
-    public KeySource(GossipConfig config) {
+    public KeySource(NodeConfig config) {
         this.config = config.security();
         this.cluster = config.cluster();
         this.bind = config.bind();

@@ -1,13 +1,13 @@
 package io.gossipdiscovery.internal.encryption;
 
 import io.gossipdiscovery.internal.encryption.SessionKeys.SessionKey;
+import io.gossipdiscovery.internal.shared.LruMap;
 import io.gossipdiscovery.internal.swim.message.InvalidPacketException;
 import io.gossipdiscovery.internal.swim.message.PacketPrefix;
 import io.gossipdiscovery.internal.swim.message.Rejection;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.spi.LruMap;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.internal.engine;
 
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.Swim;
 import io.gossipdiscovery.internal.swim.message.WireVersions;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
@@ -40,7 +40,7 @@ public final class Engine {
      * @param listeners must not change after the start
      */
     public Engine(
-            GossipConfig config,
+            NodeConfig config,
             NodeId self,
             EventLoopThread eventLoop,
             Transport transport,

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.internal.engine;
 
+import io.gossipdiscovery.internal.shared.BackgroundLog;
 import io.gossipdiscovery.internal.swim.runtime.Timers;
-import io.gossipdiscovery.spi.BackgroundLog;
 
 import org.slf4j.Logger;
 

@@ -1,12 +1,12 @@
 package io.gossipdiscovery.internal.history;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.diagnostics.EndedInstance;
-import io.gossipdiscovery.diagnostics.EndedInstance.Cause;
-import io.gossipdiscovery.diagnostics.Explanation.Status;
+import io.gossipdiscovery.internal.shared.diagnostics.EndedInstance;
+import io.gossipdiscovery.internal.shared.diagnostics.EndedInstance.Cause;
+import io.gossipdiscovery.internal.shared.diagnostics.Explanation.Status;
+import io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.FailureEvidence;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.Member;

@@ -1,14 +1,14 @@
 package io.gossipdiscovery.internal.history;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.diagnostics.EndedInstance;
-import io.gossipdiscovery.diagnostics.Explanation;
-import io.gossipdiscovery.diagnostics.Explanation.Agreement;
-import io.gossipdiscovery.diagnostics.Explanation.Step;
-import io.gossipdiscovery.diagnostics.HistoryEntry;
-import io.gossipdiscovery.diagnostics.HistoryEntry.Kind;
-import io.gossipdiscovery.diagnostics.NodeActivity;
 import io.gossipdiscovery.internal.catalog.MemberCatalog;
+import io.gossipdiscovery.internal.shared.diagnostics.EndedInstance;
+import io.gossipdiscovery.internal.shared.diagnostics.Explanation;
+import io.gossipdiscovery.internal.shared.diagnostics.Explanation.Agreement;
+import io.gossipdiscovery.internal.shared.diagnostics.Explanation.Step;
+import io.gossipdiscovery.internal.shared.diagnostics.HistoryEntry;
+import io.gossipdiscovery.internal.shared.diagnostics.HistoryEntry.Kind;
+import io.gossipdiscovery.internal.shared.diagnostics.NodeActivity;
 import io.gossipdiscovery.internal.swim.message.Rejection;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult;

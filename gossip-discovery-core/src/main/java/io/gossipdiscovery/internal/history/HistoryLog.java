@@ -1,6 +1,6 @@
 package io.gossipdiscovery.internal.history;
 
-import io.gossipdiscovery.diagnostics.HistoryEntry;
+import io.gossipdiscovery.internal.shared.diagnostics.HistoryEntry;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 

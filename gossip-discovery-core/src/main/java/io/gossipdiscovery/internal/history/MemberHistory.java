@@ -1,15 +1,15 @@
 package io.gossipdiscovery.internal.history;
 
-import io.gossipdiscovery.diagnostics.Explanation.Agreement;
-import io.gossipdiscovery.diagnostics.Explanation.Kind;
-import io.gossipdiscovery.diagnostics.Explanation.Probe;
-import io.gossipdiscovery.diagnostics.Explanation.Report;
-import io.gossipdiscovery.diagnostics.Explanation.Status;
-import io.gossipdiscovery.diagnostics.Explanation.Step;
-import io.gossipdiscovery.diagnostics.HistoryEntry;
+import io.gossipdiscovery.internal.shared.diagnostics.Explanation.Agreement;
+import io.gossipdiscovery.internal.shared.diagnostics.Explanation.Kind;
+import io.gossipdiscovery.internal.shared.diagnostics.Explanation.Probe;
+import io.gossipdiscovery.internal.shared.diagnostics.Explanation.Report;
+import io.gossipdiscovery.internal.shared.diagnostics.Explanation.Status;
+import io.gossipdiscovery.internal.shared.diagnostics.Explanation.Step;
+import io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence;
+import io.gossipdiscovery.internal.shared.diagnostics.HistoryEntry;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult;
-import io.gossipdiscovery.model.FailureEvidence;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.Member;

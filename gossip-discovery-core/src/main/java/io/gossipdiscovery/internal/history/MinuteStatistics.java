@@ -1,7 +1,7 @@
 package io.gossipdiscovery.internal.history;
 
-import io.gossipdiscovery.diagnostics.Explanation.ReplyPath;
-import io.gossipdiscovery.diagnostics.NodeActivity.Minute;
+import io.gossipdiscovery.internal.shared.diagnostics.Explanation.ReplyPath;
+import io.gossipdiscovery.internal.shared.diagnostics.NodeActivity.Minute;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult;
 
 import java.util.ArrayDeque;

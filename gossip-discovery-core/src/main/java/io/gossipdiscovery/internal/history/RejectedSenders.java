@@ -1,9 +1,9 @@
 package io.gossipdiscovery.internal.history;
 
-import io.gossipdiscovery.diagnostics.NodeActivity.RejectedSender;
+import io.gossipdiscovery.internal.shared.LruMap;
+import io.gossipdiscovery.internal.shared.diagnostics.NodeActivity.RejectedSender;
 import io.gossipdiscovery.internal.swim.message.Rejection;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.spi.LruMap;
 
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.internal.history;
 
-import io.gossipdiscovery.diagnostics.SettingsComparison;
+import io.gossipdiscovery.internal.shared.diagnostics.SettingsComparison;
 import io.gossipdiscovery.model.Instance;
 
 import java.util.ArrayList;

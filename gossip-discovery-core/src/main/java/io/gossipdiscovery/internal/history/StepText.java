@@ -1,7 +1,7 @@
 package io.gossipdiscovery.internal.history;
 
-import io.gossipdiscovery.diagnostics.Explanation.Probe;
-import io.gossipdiscovery.model.FailureEvidence;
+import io.gossipdiscovery.internal.shared.diagnostics.Explanation.Probe;
+import io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence;
 
 import java.util.List;
 

@@ -1,9 +1,9 @@
 package io.gossipdiscovery.internal.history;
 
+import io.gossipdiscovery.internal.shared.LruMap;
 import io.gossipdiscovery.internal.swim.message.WireVersions;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.spi.LruMap;
 
 import org.jspecify.annotations.Nullable;
 

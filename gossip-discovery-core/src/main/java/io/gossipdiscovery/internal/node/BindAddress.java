@@ -4,19 +4,19 @@ import static io.gossipdiscovery.config.StartFailedException.Reason.BAD_ADDRESS;
 import static io.gossipdiscovery.config.StartFailedException.Reason.NOT_SECURED;
 import static io.gossipdiscovery.config.StartFailedException.Reason.PORT_TAKEN;
 
-import io.gossipdiscovery.config.BindConfig;
-import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.config.SecurityConfig;
-import io.gossipdiscovery.config.SecurityMode;
 import io.gossipdiscovery.config.StartFailedException;
 import io.gossipdiscovery.internal.encryption.EncryptionKey;
 import io.gossipdiscovery.internal.metrics.Counters;
 import io.gossipdiscovery.internal.seeds.OwnAddresses;
 import io.gossipdiscovery.internal.seeds.Seeds;
+import io.gossipdiscovery.internal.shared.BackgroundLog;
+import io.gossipdiscovery.internal.shared.config.BindConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.config.SecurityConfig;
+import io.gossipdiscovery.internal.shared.config.SecurityMode;
 import io.gossipdiscovery.internal.transport.EventLoopThread;
 import io.gossipdiscovery.internal.transport.Transport;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.spi.BackgroundLog;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -47,7 +47,7 @@ final class BindAddress {
      * @throws StartFailedException if the address is invalid, or if it is not a loopback address
      *     and the required encryption key is missing
      */
-    BindAddress(GossipConfig config) {
+    BindAddress(NodeConfig config) {
         bind = config.bind();
         address = literal("bind.address", bind.address());
         isGuess = address.isWildcard() && bind.advertisedAddress().isBlank();

@@ -4,6 +4,7 @@ import io.gossipdiscovery.internal.callbacks.CallbackQueue;
 import io.gossipdiscovery.internal.callbacks.SerialExecutor;
 import io.gossipdiscovery.internal.callbacks.SubscriberQueue;
 import io.gossipdiscovery.internal.common.Limits;
+import io.gossipdiscovery.internal.shared.BackgroundLog;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.messaging.Answers;
@@ -11,7 +12,6 @@ import io.gossipdiscovery.messaging.EventsLost;
 import io.gossipdiscovery.messaging.UserEvent;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.Subscription;
-import io.gossipdiscovery.spi.BackgroundLog;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -1,12 +1,12 @@
 package io.gossipdiscovery.internal.node;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.internal.shared.TcpProbe;
 import io.gossipdiscovery.internal.transport.EventLoopThread;
 import io.gossipdiscovery.internal.transport.SocketTransport;
 import io.gossipdiscovery.internal.transport.TcpLimits;
 import io.gossipdiscovery.internal.transport.Transport;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.spi.TcpProbe;
 
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,8 +1,5 @@
 package io.gossipdiscovery.internal.node;
 
-import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.diagnostics.EncryptionStatus;
-import io.gossipdiscovery.diagnostics.SettingsComparison;
 import io.gossipdiscovery.internal.encryption.EncryptionKey;
 import io.gossipdiscovery.internal.encryption.KeyRing;
 import io.gossipdiscovery.internal.encryption.KeySource;
@@ -16,6 +13,10 @@ import io.gossipdiscovery.internal.history.HistoryLog;
 import io.gossipdiscovery.internal.metrics.Counters;
 import io.gossipdiscovery.internal.seeds.OwnAddresses;
 import io.gossipdiscovery.internal.seeds.Seeds;
+import io.gossipdiscovery.internal.shared.BackgroundLog;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.diagnostics.EncryptionStatus;
+import io.gossipdiscovery.internal.shared.diagnostics.SettingsComparison;
 import io.gossipdiscovery.internal.swim.NodeMemory;
 import io.gossipdiscovery.internal.swim.Swim;
 import io.gossipdiscovery.internal.swim.message.Message;
@@ -29,7 +30,6 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.Visibility;
-import io.gossipdiscovery.spi.BackgroundLog;
 
 import org.slf4j.Logger;
 
@@ -72,7 +72,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
      */
     private static final long WAIT_SECONDS = 5;
 
-    private final GossipConfig config;
+    private final NodeConfig config;
     private final BindAddress bind;
     private final Network network;
     private final SecureRandom random = new SecureRandom();
@@ -107,7 +107,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
     private volatile Future<?> addressCheck = CompletableFuture.completedFuture(null);
 
     private Node(
-            GossipConfig config,
+            NodeConfig config,
             Seeds seeds,
             Network network,
             BindAddress bind,
@@ -143,7 +143,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
     }
 
     public static Node start(
-            GossipConfig config, Seeds seeds, Network network, List<SwimListener> listeners) {
+            NodeConfig config, Seeds seeds, Network network, List<SwimListener> listeners) {
         BindAddress bind = new BindAddress(config);
         EventLoopThread eventLoop = BindAddress.openEventLoop();
         try {
@@ -245,7 +245,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         problems.start(supervisor.engine().eventLoop());
     }
 
-    public GossipConfig config() {
+    public NodeConfig config() {
         return config;
     }
 

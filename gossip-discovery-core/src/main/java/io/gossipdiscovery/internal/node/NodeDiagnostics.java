@@ -1,15 +1,16 @@
 package io.gossipdiscovery.internal.node;
 
-import io.gossipdiscovery.diagnostics.Diagnostics;
-import io.gossipdiscovery.diagnostics.EncryptionStatus;
-import io.gossipdiscovery.diagnostics.EndedInstance;
-import io.gossipdiscovery.diagnostics.Explanation;
-import io.gossipdiscovery.diagnostics.HistoryEntry;
-import io.gossipdiscovery.diagnostics.NodeActivity;
 import io.gossipdiscovery.diagnostics.Problem;
-import io.gossipdiscovery.diagnostics.SeedLookup;
-import io.gossipdiscovery.diagnostics.SettingsComparison;
 import io.gossipdiscovery.internal.seeds.Seeds;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.diagnostics.EncryptionStatus;
+import io.gossipdiscovery.internal.shared.diagnostics.EndedInstance;
+import io.gossipdiscovery.internal.shared.diagnostics.Explanation;
+import io.gossipdiscovery.internal.shared.diagnostics.HistoryEntry;
+import io.gossipdiscovery.internal.shared.diagnostics.NodeActivity;
+import io.gossipdiscovery.internal.shared.diagnostics.NodeInspector;
+import io.gossipdiscovery.internal.shared.diagnostics.SeedLookup;
+import io.gossipdiscovery.internal.shared.diagnostics.SettingsComparison;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
@@ -22,8 +23,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 
-/** Answers {@link Diagnostics} from the parts of a node. */
-final class NodeDiagnostics implements Diagnostics {
+/** Answers {@link NodeInspector} from the parts of a node. */
+final class NodeDiagnostics implements NodeInspector {
     private final Node node;
     private final Seeds seeds;
 
@@ -150,5 +151,10 @@ final class NodeDiagnostics implements Diagnostics {
     @Override
     public List<SeedLookup> seeds() {
         return seeds.answers();
+    }
+
+    @Override
+    public NodeConfig config() {
+        return node.config();
     }
 }

@@ -1,13 +1,13 @@
 package io.gossipdiscovery.internal.node;
 
-import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.diagnostics.SeedLookup;
 import io.gossipdiscovery.internal.encryption.KeyWarnings;
 import io.gossipdiscovery.internal.history.VersionConflicts;
 import io.gossipdiscovery.internal.seeds.Seeds;
+import io.gossipdiscovery.internal.shared.BackgroundLog;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.diagnostics.SeedLookup;
 import io.gossipdiscovery.internal.transport.EventLoopThread;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.spi.BackgroundLog;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -22,10 +22,10 @@ import java.util.function.Consumer;
 
 /** Looks up the seeds of a node, and explains why no other node is found. */
 final class PeerSearch {
-    /** Time between two look-ups of the seeds. */
+    /** Time between two lookups of the seeds. */
     private static final long LOOK_UP_SECONDS = 30;
 
-    /** Time between two look-ups of the seeds while the node has no peers. */
+    /** Time between two lookups of the seeds while the node has no peers. */
     private static final long LOOK_UP_SECONDS_ALONE = 1;
 
     /** A node that has no peers this long after its start logs a warning. */
@@ -36,17 +36,17 @@ final class PeerSearch {
 
     private static final Logger log = BackgroundLog.getLogger(Node.class);
 
-    private final GossipConfig config;
+    private final NodeConfig config;
     private final Seeds seeds;
     private final NodeState view;
     private final Threads threads;
     private final KeyWarnings keyWarnings;
     private final VersionConflicts versionConflicts;
     private final Map<Address, String> failures = new ConcurrentHashMap<>();
-    private @Nullable Future<?> nextLookUp; // used on the background thread
+    private @Nullable Future<?> nextLookup; // used on the background thread
 
     PeerSearch(
-            GossipConfig config,
+            NodeConfig config,
             Seeds seeds,
             NodeState view,
             Threads threads,
@@ -71,7 +71,7 @@ final class PeerSearch {
      */
     void start(EventLoopThread eventLoop, Consumer<List<Address>> found) {
         if (seeds.isLiteral()) {
-            seeds.resolve(threads.seeds(), found); // IP addresses need no look-up and no timer
+            seeds.resolve(threads.seeds(), found); // IP addresses need no lookup and no timer
         } else {
             threads.background().execute(() -> lookUp(found));
         }
@@ -79,11 +79,11 @@ final class PeerSearch {
     }
 
     private void lookUp(Consumer<List<Address>> found) {
-        if (nextLookUp != null) {
-            nextLookUp.cancel(false); // planned for an earlier engine
+        if (nextLookup != null) {
+            nextLookup.cancel(false); // planned for an earlier engine
         }
         long seconds = view.peers() == 0 ? LOOK_UP_SECONDS_ALONE : LOOK_UP_SECONDS;
-        nextLookUp = threads.background().schedule(() -> lookUp(found), seconds, TimeUnit.SECONDS);
+        nextLookup = threads.background().schedule(() -> lookUp(found), seconds, TimeUnit.SECONDS);
         seeds.resolve(threads.seeds(), found);
     }
 

@@ -1,9 +1,9 @@
 package io.gossipdiscovery.internal.node;
 
 import io.gossipdiscovery.diagnostics.Problem;
-import io.gossipdiscovery.diagnostics.ProblemTracker;
+import io.gossipdiscovery.internal.shared.BackgroundLog;
+import io.gossipdiscovery.internal.shared.diagnostics.ProblemTracker;
 import io.gossipdiscovery.internal.transport.EventLoopThread;
-import io.gossipdiscovery.spi.BackgroundLog;
 
 import org.slf4j.Logger;
 

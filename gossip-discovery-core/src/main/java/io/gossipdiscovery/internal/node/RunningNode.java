@@ -3,10 +3,10 @@ package io.gossipdiscovery.internal.node;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.HeldInstances;
-import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.diagnostics.Diagnostics;
 import io.gossipdiscovery.internal.seeds.Seeds;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.messaging.Messaging;
 import io.gossipdiscovery.model.Address;
@@ -43,7 +43,7 @@ public final class RunningNode implements GossipDiscovery {
      *
      * @param listeners run on the event loop, so they must return at once
      */
-    public static GossipDiscovery start(GossipConfig config, SwimListener... listeners) {
+    public static GossipDiscovery start(NodeConfig config, SwimListener... listeners) {
         return start(config, Seeds.parse(config.seeds()), Network.SOCKETS, listeners);
     }
 
@@ -54,7 +54,7 @@ public final class RunningNode implements GossipDiscovery {
      * @param listeners run on the event loop, so they must return at once
      */
     public static GossipDiscovery start(
-            GossipConfig config, SeedSource seeds, Network network, SwimListener... listeners) {
+            NodeConfig config, SeedSource seeds, Network network, SwimListener... listeners) {
         Seeds all = seeds instanceof Seeds several ? several : new Seeds(List.of(seeds));
         return new RunningNode(Node.start(config, all, network, List.of(listeners)), all);
     }
@@ -65,8 +65,8 @@ public final class RunningNode implements GossipDiscovery {
     }
 
     @Override
-    public GossipConfig config() {
-        return node.config();
+    public String cluster() {
+        return node.config().cluster();
     }
 
     @Override

@@ -1,8 +1,8 @@
 package io.gossipdiscovery.internal.node;
 
-import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.diagnostics.SettingsComparison;
 import io.gossipdiscovery.internal.history.SettingsLines;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.diagnostics.SettingsComparison;
 import io.gossipdiscovery.messaging.Answers;
 import io.gossipdiscovery.model.Address;
 
@@ -31,7 +31,7 @@ final class SelfDescription {
 
     /** Returns the node's settings, health and counters as text lines for a bug report. */
     private static List<String> lines(Node node) {
-        GossipConfig config = node.config();
+        NodeConfig config = node.config();
         SortedMap<String, Long> counters = new TreeMap<>(node.counters().snapshot());
         counters.values().removeIf(count -> count == 0);
         List<String> lines = new ArrayList<>(settings(node));
@@ -53,7 +53,7 @@ final class SelfDescription {
 
     /** Returns the settings that should match on all members, such as {@code probe.interval=1s}. */
     private static List<String> settings(Node node) {
-        GossipConfig config = node.config();
+        NodeConfig config = node.config();
         String version = Node.class.getPackage().getImplementationVersion();
         List<String> lines = new ArrayList<>();
         lines.add("version=" + (version == null ? "unknown" : version));

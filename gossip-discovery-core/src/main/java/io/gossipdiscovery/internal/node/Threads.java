@@ -78,7 +78,7 @@ final class Threads {
         return background;
     }
 
-    /** Returns the pool for look-ups of seeds, which uses one thread for each running look-up. */
+    /** Returns the pool for lookups of seeds, which uses one thread for each running lookup. */
     Executor seeds() {
         return seeds;
     }

@@ -38,7 +38,7 @@ record HostSeed(String host, int port) implements SeedSource {
         return new HostSeed(form.group(1), port);
     }
 
-    /** Returns whether the host is an IP address, which needs no look-up. */
+    /** Returns whether the host is an IP address, which needs no lookup. */
     boolean isLiteral() {
         return LITERAL.matcher(host).matches();
     }

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.internal.seeds;
 
+import io.gossipdiscovery.internal.shared.BackgroundLog;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.spi.BackgroundLog;
 
 import org.slf4j.Logger;
 

@@ -1,9 +1,9 @@
 package io.gossipdiscovery.internal.seeds;
 
 import io.gossipdiscovery.config.SeedSource;
-import io.gossipdiscovery.diagnostics.SeedLookup;
+import io.gossipdiscovery.internal.shared.BackgroundLog;
+import io.gossipdiscovery.internal.shared.diagnostics.SeedLookup;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.spi.BackgroundLog;
 
 import org.slf4j.Logger;
 
@@ -77,7 +77,7 @@ public final class Seeds implements SeedSource {
         return new Seeds(Stream.concat(texts.stream().map(Seeds::parse), more.stream()).toList());
     }
 
-    /** Looks seeds up once, which blocks. Returns no address for a seed whose look-up fails. */
+    /** Looks seeds up once, which blocks. Returns no address for a seed whose lookup fails. */
     public static List<Address> lookUp(List<String> texts) {
         List<SeedSource> sources = texts.stream().map(Seeds::parse).toList();
         try {
@@ -87,7 +87,7 @@ public final class Seeds implements SeedSource {
         }
     }
 
-    /** Returns the latest look-up result of each seed source. */
+    /** Returns the latest lookup result of each seed source. */
     public List<SeedLookup> answers() {
         return sources.stream().map(source -> source.answer).toList();
     }
@@ -99,11 +99,11 @@ public final class Seeds implements SeedSource {
     }
 
     /**
-     * Starts a look-up of each source whose previous look-up has ended, so that a source that
-     * blocks delays no other one.
+     * Starts a lookup of each source whose previous lookup has ended, so that a source that blocks
+     * delays no other one.
      *
-     * @param executor runs the look-ups
-     * @param found gets all known addresses now and after each look-up, one call at a time. It gets
+     * @param executor runs the lookups
+     * @param found gets all known addresses now and after each lookup, one call at a time. It gets
      *     an empty list only if all sources have answered. It must not block
      */
     public void resolve(Executor executor, Consumer<List<Address>> found) {
@@ -149,7 +149,7 @@ public final class Seeds implements SeedSource {
         return found;
     }
 
-    /** Returns whether all seeds are IP addresses, which need no look-up. */
+    /** Returns whether all seeds are IP addresses, which need no lookup. */
     public boolean isLiteral() {
         return sources.stream().allMatch(Source::isLiteral);
     }

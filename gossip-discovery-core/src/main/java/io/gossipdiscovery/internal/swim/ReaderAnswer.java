@@ -1,8 +1,8 @@
 package io.gossipdiscovery.internal.swim;
 
-import io.gossipdiscovery.diagnostics.EndedInstance;
-import io.gossipdiscovery.diagnostics.MemberDetails;
-import io.gossipdiscovery.diagnostics.MemberDetails.Traffic;
+import io.gossipdiscovery.internal.shared.diagnostics.EndedInstance;
+import io.gossipdiscovery.internal.shared.diagnostics.MemberDetails;
+import io.gossipdiscovery.internal.shared.diagnostics.MemberDetails.Traffic;
 import io.gossipdiscovery.internal.swim.membership.Contact;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.membership.MemberState;

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.internal.swim;
 
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.events.ApplicationMessages;
 import io.gossipdiscovery.internal.swim.failuredetector.FailureDetector;
 import io.gossipdiscovery.internal.swim.gossip.Gossiper;
@@ -73,7 +73,7 @@ public final class Swim {
      */
     public Swim(
             NodeId self,
-            GossipConfig config,
+            NodeConfig config,
             WireVersions wireVersions,
             RandomGenerator random,
             Outbox outbox,

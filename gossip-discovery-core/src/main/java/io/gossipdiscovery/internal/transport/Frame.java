@@ -18,7 +18,7 @@ public enum Frame {
     /** {@code GDL1}: the connection stays open after this packet, and breaks if a node crashes. */
     LIFELINE(0x47444c31),
     /**
-     * {@code GDV1}: a request of a {@code NodeReader}, which is answered on the same connection.
+     * {@code GDV1}: a request of a {@code NodeClient}, which is answered on the same connection.
      */
     QUERY(0x47445631);
 

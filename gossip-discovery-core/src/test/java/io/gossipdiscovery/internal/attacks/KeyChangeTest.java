@@ -6,11 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.config.ProbeConfig;
 import io.gossipdiscovery.internal.encryption.EncryptionKey;
 import io.gossipdiscovery.internal.node.Nodes;
 import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.config.ProbeConfig;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
@@ -49,7 +50,7 @@ class KeyChangeTest {
 
     /** Long enough that a busy machine causes no suspicion. */
     private static final ProbeConfig PROBE =
-            GossipConfig.lan()
+            NodeConfig.lan()
                     .probe()
                     .withInterval(Duration.ofSeconds(1))
                     .withTimeout(Duration.ofMillis(300));
@@ -115,15 +116,13 @@ class KeyChangeTest {
     private void start(String key) throws IOException {
         for (int node = 0; node < NODES; node++) {
             write(node, key);
-            GossipConfig config =
-                    GossipConfig.local()
+            NodeConfig config =
+                    NodeConfig.local()
                             .cluster(CLUSTER)
                             .bind("127.0.0." + (node + 1), 0)
                             .probe(PROBE)
                             .security(
-                                    GossipConfig.lan()
-                                            .security()
-                                            .withKeyFile(file(node).toString()));
+                                    NodeConfig.lan().security().withKeyFile(file(node).toString()));
             if (node > 0) {
                 config = config.seeds(nodes.get(0).self().address().toString());
             }
@@ -176,8 +175,8 @@ class KeyChangeTest {
         for (GossipDiscovery node : some) {
             Await.until(
                     node + " uses " + marks,
-                    () -> node.diagnostics().encryption().keys().equals(marks),
-                    node.diagnostics()::encryption);
+                    () -> NodeAccess.inspect(node).encryption().keys().equals(marks),
+                    NodeAccess.inspect(node)::encryption);
         }
         for (GossipDiscovery node : nodes) {
             some.forEach(changed -> node.checkNow(changed.self().address()));
@@ -189,8 +188,12 @@ class KeyChangeTest {
         List<Address> addresses = Stream.of(others).map(other -> other.self().address()).toList();
         Await.until(
                 node + " names " + addresses,
-                () -> node.diagnostics().encryption().membersWithoutLastKey().equals(addresses),
-                node.diagnostics()::encryption);
+                () ->
+                        NodeAccess.inspect(node)
+                                .encryption()
+                                .membersWithoutLastKey()
+                                .equals(addresses),
+                NodeAccess.inspect(node)::encryption);
     }
 
     /** Returns how many packets could not be read because of their key. */

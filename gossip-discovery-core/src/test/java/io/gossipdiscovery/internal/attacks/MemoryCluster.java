@@ -1,9 +1,9 @@
 package io.gossipdiscovery.internal.attacks;
 
-import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.internal.attacks.TappedNetwork.Sent;
 import io.gossipdiscovery.internal.encryption.KeyRing;
 import io.gossipdiscovery.internal.encryption.PacketCipher;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.Swim;
 import io.gossipdiscovery.internal.swim.message.InvalidPacketException;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
@@ -34,7 +34,7 @@ final class MemoryCluster {
     private static final long MILLI = 1_000_000;
 
     final List<Node> nodes = new ArrayList<>();
-    private final GossipConfig config;
+    private final NodeConfig config;
     private final KeyRing keys;
     private final Random random;
 
@@ -49,7 +49,7 @@ final class MemoryCluster {
     private long starts;
 
     MemoryCluster(int size, String cluster, KeyRing keys, int maxRecorded, Random random) {
-        GossipConfig lan = GossipConfig.lan().cluster(cluster);
+        NodeConfig lan = NodeConfig.lan().cluster(cluster);
         this.config = lan.probe(lan.probe().withLifelines(0));
         this.keys = keys;
         this.maxRecorded = maxRecorded;

@@ -3,9 +3,9 @@ package io.gossipdiscovery.internal.attacks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gossipdiscovery.NodeReader;
-import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.internal.encryption.EncryptionKey;
+import io.gossipdiscovery.internal.shared.client.NodeClient;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.model.Address;
 
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -70,7 +70,7 @@ class NodeReaderAttackTest {
                             () -> reader().endedInstances(asked));
             for (ThrowingCallable question : questions) {
                 assertThatThrownBy(question)
-                        .isInstanceOf(NodeReader.WrongNodeException.class)
+                        .isInstanceOf(NodeClient.WrongNodeException.class)
                         .hasMessageContaining("Asked " + asked);
             }
             assertThat(reader().membersOfSeed(asked)).hasSize(2);
@@ -102,8 +102,8 @@ class NodeReaderAttackTest {
         }
     }
 
-    private static NodeReader reader() {
-        return new NodeReader(GossipConfig.lan().cluster(TappedCluster.NAME).key(KEY));
+    private static NodeClient reader() {
+        return new NodeClient(NodeConfig.lan().cluster(TappedCluster.NAME).key(KEY));
     }
 
     /** Accepts the connections of a client. A function chooses the answer to each request. */

@@ -7,12 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.NodeReader;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.internal.encryption.EncryptionKey;
 import io.gossipdiscovery.internal.encryption.PacketCipher;
+import io.gossipdiscovery.internal.shared.client.NodeClient;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Rejection;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
@@ -197,9 +197,9 @@ class OutsiderTest {
         }
     }
 
-    private static NodeReader reader(TappedCluster cluster, String key) {
-        return new NodeReader(
-                GossipConfig.lan()
+    private static NodeClient reader(TappedCluster cluster, String key) {
+        return new NodeClient(
+                NodeConfig.lan()
                         .cluster(TappedCluster.NAME)
                         .seeds(cluster.node(1).self().address().toString())
                         .key(key));

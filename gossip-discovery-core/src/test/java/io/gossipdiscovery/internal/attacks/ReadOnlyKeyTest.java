@@ -7,13 +7,15 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.NodeReader;
-import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.diagnostics.HistoryEntry;
 import io.gossipdiscovery.internal.attacks.TappedNetwork.Sent;
 import io.gossipdiscovery.internal.encryption.EncryptionKey;
 import io.gossipdiscovery.internal.encryption.KeyRing;
 import io.gossipdiscovery.internal.encryption.PacketCipher;
+import io.gossipdiscovery.internal.shared.client.NodeClient;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence;
+import io.gossipdiscovery.internal.shared.diagnostics.HistoryEntry;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.internal.swim.message.InvalidPacketException;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.MetadataCodec;
@@ -26,7 +28,6 @@ import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.internal.transport.Frame;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.FailureEvidence;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
@@ -78,7 +79,7 @@ class ReadOnlyKeyTest {
 
     @Test
     void itReads() throws IOException {
-        NodeReader reader = reader(EncryptionKey.readOnlyText(EncryptionKey.generate()), READ_ONLY);
+        NodeClient reader = reader(EncryptionKey.readOnlyText(EncryptionKey.generate()), READ_ONLY);
         assertThat(reader.members(address)).hasSize(2);
         assertThat(reader.endedInstances(address)).isEmpty();
         assertThat(reader.details(address, address).orElseThrow().history())
@@ -88,9 +89,9 @@ class ReadOnlyKeyTest {
 
     @Test
     void noNodeStartsWithIt() {
-        GossipConfig config = GossipConfig.local().bind("127.0.0.1", 0).key(READ_ONLY);
+        NodeConfig config = NodeConfig.local().bind("127.0.0.1", 0).key(READ_ONLY);
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> GossipDiscovery.start(config))
+                .isThrownBy(() -> NodeAccess.start(config))
                 .withMessageContaining("is a read-only key");
     }
 
@@ -189,7 +190,7 @@ class ReadOnlyKeyTest {
                 .allMatch(member -> member.status().isLive() && member.instances().isEmpty())
                 .extracting(Member::id)
                 .containsExactlyInAnyOrder(node.self(), cluster.node(2).self());
-        assertThat(node.diagnostics().history())
+        assertThat(NodeAccess.inspect(node).history())
                 .noneMatch(entry -> entry.kind() == HistoryEntry.Kind.PUBLISHED);
         assertThat(cluster.network.recorded())
                 .filteredOn(it -> !PacketCipher.isRefusal(ByteBuffer.wrap(it.bytes())))
@@ -223,9 +224,9 @@ class ReadOnlyKeyTest {
         }
     }
 
-    private static NodeReader reader(String... keys) {
-        return new NodeReader(
-                GossipConfig.lan()
+    private static NodeClient reader(String... keys) {
+        return new NodeClient(
+                NodeConfig.lan()
                         .cluster(TappedCluster.NAME)
                         .security(it -> it.withKeys(List.of(keys))));
     }

@@ -2,11 +2,11 @@ package io.gossipdiscovery.internal.attacks;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.config.ProbeConfig;
 import io.gossipdiscovery.internal.metrics.Counters;
 import io.gossipdiscovery.internal.node.Nodes;
 import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.config.ProbeConfig;
 import io.gossipdiscovery.internal.swim.message.Rejection;
 import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.model.Address;
@@ -26,7 +26,7 @@ final class TappedCluster implements AutoCloseable {
 
     /** Long enough that a busy machine causes no suspicion. */
     private static final ProbeConfig PROBE =
-            GossipConfig.lan()
+            NodeConfig.lan()
                     .probe()
                     .withInterval(Duration.ofSeconds(1))
                     .withTimeout(Duration.ofMillis(300));
@@ -51,8 +51,8 @@ final class TappedCluster implements AutoCloseable {
     void start(int number) {
         GossipDiscovery before = nodes.get(number);
         int port = before == null ? 0 : before.self().address().port();
-        GossipConfig config =
-                GossipConfig.local()
+        NodeConfig config =
+                NodeConfig.local()
                         .cluster(NAME)
                         .bind("127.0.0." + number, port)
                         .probe(PROBE)

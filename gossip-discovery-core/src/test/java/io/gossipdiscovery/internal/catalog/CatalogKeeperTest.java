@@ -2,6 +2,7 @@ package io.gossipdiscovery.internal.catalog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossipdiscovery.internal.shared.TcpProbe.Result;
 import io.gossipdiscovery.internal.swim.TestNode;
 import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.Holding;
@@ -11,7 +12,6 @@ import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.routing.Router;
-import io.gossipdiscovery.spi.TcpProbe.Result;
 
 import org.junit.jupiter.api.Test;
 
@@ -165,7 +165,7 @@ class CatalogKeeperTest {
         }
         pass(A_WHILE);
 
-        assertThat(keeper.catalog().lost("orders")).hasSize(4);
+        assertThat(keeper.catalog().dead("orders")).hasSize(4);
         assertThat(called()).containsExactly("6", "9");
     }
 
@@ -207,7 +207,7 @@ class CatalogKeeperTest {
         setPorts(Result.ACCEPTED, 2, 3, 4);
         pass(A_WHILE);
 
-        assertThat(keeper.catalog().lost("orders")).hasSize(3);
+        assertThat(keeper.catalog().dead("orders")).hasSize(3);
         assertThat(called()).containsExactly("9");
     }
 

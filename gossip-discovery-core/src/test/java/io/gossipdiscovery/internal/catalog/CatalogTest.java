@@ -119,7 +119,7 @@ class CatalogTest {
         change(null, alive);
         change(alive, dead);
 
-        assertThat(catalog.lost("orders"))
+        assertThat(catalog.dead("orders"))
                 .extracting(it -> it.instance().id())
                 .containsExactly("i1");
         assertThat(catalog.all("orders")).isEmpty();

@@ -8,12 +8,13 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.NodeReader;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.Site;
-import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.diagnostics.EndedInstance;
 import io.gossipdiscovery.internal.node.Nodes;
+import io.gossipdiscovery.internal.shared.client.NodeClient;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.diagnostics.EndedInstance;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
@@ -49,7 +50,7 @@ class HeldInstancesTest {
                 "it is an orphan",
                 () -> other.catalog().all("db").stream().anyMatch(CatalogEntry::isOrphan));
         assertThat(other.route("db").instances()).containsExactly(DB);
-        assertThat(other.diagnostics().endedInstances()).isEmpty();
+        assertThat(NodeAccess.inspect(other).endedInstances()).isEmpty();
         assertThatIllegalStateException().isThrownBy(() -> holder.held().hold(DB, Holding.BESIDE));
     }
 
@@ -102,15 +103,17 @@ class HeldInstancesTest {
 
         Await.until("the holder has dropped it", () -> holder.held().all().isEmpty());
         awaitListed(holder, "db");
-        Await.until("the end is recorded", () -> !holder.diagnostics().endedInstances().isEmpty());
-        assertThat(holder.diagnostics().endedInstances())
+        Await.until(
+                "the end is recorded",
+                () -> !NodeAccess.inspect(holder).endedInstances().isEmpty());
+        assertThat(NodeAccess.inspect(holder).endedInstances())
                 .extracting(EndedInstance::instance)
                 .containsExactly(DB);
 
         holder.held().hold(DB, Holding.ELSEWHERE);
 
         awaitListed(other, "db", "db-1");
-        Await.until("it runs again", () -> holder.diagnostics().endedInstances().isEmpty());
+        Await.until("it runs again", () -> NodeAccess.inspect(holder).endedInstances().isEmpty());
     }
 
     @Test
@@ -125,18 +128,18 @@ class HeldInstancesTest {
         GossipDiscovery late = start(withHolderAsSeed());
 
         Await.until("it has all", () -> late.catalog().all("db").size() == 2048);
-        assertThat(new NodeReader(withHolderAsSeed()).catalog().all("db")).hasSize(2048);
+        assertThat(new NodeClient(withHolderAsSeed()).catalog().all("db")).hasSize(2048);
     }
 
-    private GossipDiscovery start(GossipConfig config) {
-        return nodes.add(GossipDiscovery.start(config));
+    private GossipDiscovery start(NodeConfig config) {
+        return nodes.add(NodeAccess.start(config));
     }
 
-    private GossipConfig withHolderAsSeed() {
+    private NodeConfig withHolderAsSeed() {
         return config().seeds(holder.self().address().toString());
     }
 
-    private static GossipConfig config() {
-        return GossipConfig.local().cluster("held").bind("127.0.0.1", 0);
+    private static NodeConfig config() {
+        return NodeConfig.local().cluster("held").bind("127.0.0.1", 0);
     }
 }

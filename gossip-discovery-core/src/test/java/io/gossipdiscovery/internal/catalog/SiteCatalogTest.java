@@ -2,8 +2,8 @@ package io.gossipdiscovery.internal.catalog;
 
 import static io.gossipdiscovery.internal.catalog.Sites.imports;
 import static io.gossipdiscovery.internal.catalog.Sites.link;
+import static io.gossipdiscovery.model.SiteLink.State.DISCONNECTED;
 import static io.gossipdiscovery.model.SiteLink.State.LINKED;
-import static io.gossipdiscovery.model.SiteLink.State.SILENT;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -32,7 +32,7 @@ class SiteCatalogTest {
 
     @Test
     void sitesAreListedInTheirOrder() {
-        eu.hold(2, imports("us", 1), link("ap", SILENT), link("us", LINKED));
+        eu.hold(2, imports("us", 1), link("ap", DISCONNECTED), link("us", LINKED));
 
         assertThat(eu.catalog().home()).contains("eu");
         assertThat(eu.catalog().sites()).extracting(Site::name).containsExactly("us", "ap");
@@ -43,7 +43,7 @@ class SiteCatalogTest {
     }
 
     @Test
-    void aNameThatIsImportedOnlyForFailOverCanBeCalledButIsNotListed() {
+    void aNameThatIsImportedOnlyForFailoverCanBeCalledButIsNotListed() {
         Instance only =
                 imports("us", 1).get(0).withRemote(new Instance.Remote("us", false, true, 0));
         Instance ledger =
@@ -61,13 +61,13 @@ class SiteCatalogTest {
 
     @Test
     void aSiteIsLinkedWhileOneLinkNodeThatRepliesSaysSo() {
-        eu.hold(2, imports("us", 2), link("us", SILENT));
+        eu.hold(2, imports("us", 2), link("us", DISCONNECTED));
         eu.hold(3, imports("us", 2), link("us", LINKED));
         assertThat(us().workingLinks()).isOne();
         assertThat(statuses()).containsExactly(MemberStatus.ALIVE, MemberStatus.ALIVE);
 
         eu.setStatus(3, MemberStatus.SUSPECT);
-        assertThat(us().state()).isEqualTo(SILENT);
+        assertThat(us().state()).isEqualTo(DISCONNECTED);
         assertThat(statuses()).containsExactly(MemberStatus.SUSPECT, MemberStatus.SUSPECT);
 
         eu.setStatus(3, MemberStatus.DEAD);
@@ -180,7 +180,11 @@ class SiteCatalogTest {
         NodeId restarted = TestNode.nodeId(2, 2);
         var metadata =
                 new NodeMetadata(
-                        1, new TreeMap<>(), List.of(), List.of(), List.of(link("us", SILENT)));
+                        1,
+                        new TreeMap<>(),
+                        List.of(),
+                        List.of(),
+                        List.of(link("us", DISCONNECTED)));
         var before = new Member(NODE, MemberStatus.ALIVE, 1, Optional.empty());
 
         MemberCatalog later =
@@ -197,7 +201,7 @@ class SiteCatalogTest {
         assertThat(later.sites())
                 .flatMap(Site::links)
                 .containsExactly(
-                        new Site.Link(restarted, true, link("us", SILENT)),
+                        new Site.Link(restarted, true, link("us", DISCONNECTED)),
                         new Site.Link(NODE, false, link("ap", LINKED)));
     }
 
@@ -206,7 +210,7 @@ class SiteCatalogTest {
         eu.hold(2, imports("us", 3), link("us", LINKED), link("ap", LINKED));
         MemberCatalog before = eu.catalog();
 
-        eu.hold(2, imports("us", 3), link("us", LINKED), link("ap", SILENT));
+        eu.hold(2, imports("us", 3), link("us", LINKED), link("ap", DISCONNECTED));
         eu.run(3, LOCAL);
 
         assertThat(eu.catalog().remote("orders")).isSameAs(before.remote("orders"));

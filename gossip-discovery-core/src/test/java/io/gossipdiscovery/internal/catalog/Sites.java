@@ -34,7 +34,7 @@ public final class Sites {
     }
 
     public static SiteLink link(String site, SiteLink.State state) {
-        String problem = state == SiteLink.State.SILENT ? site + " does not answer" : "";
+        String problem = state == SiteLink.State.DISCONNECTED ? site + " does not answer" : "";
         int order = site.equals("us") ? 0 : 1;
         return new SiteLink(
                 "eu", site, order, state, Instant.EPOCH, Duration.ofMillis(80), problem);

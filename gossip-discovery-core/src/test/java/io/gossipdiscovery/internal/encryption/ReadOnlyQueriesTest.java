@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.message.InvalidPacketException;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.PacketWriter;
@@ -129,7 +129,7 @@ class ReadOnlyQueriesTest {
     void aNodeDoesNotTakeAReadOnlyKeyFromItsFile(@TempDir Path folder) throws IOException {
         Path file = Files.writeString(folder.resolve("keys"), KEY + "\n" + READ_ONLY);
         KeySource source =
-                new KeySource(GossipConfig.lan().security(it -> it.withKeyFile(file.toString())));
+                new KeySource(NodeConfig.lan().security(it -> it.withKeyFile(file.toString())));
         KeyRing before = node.keys();
 
         source.update(node);

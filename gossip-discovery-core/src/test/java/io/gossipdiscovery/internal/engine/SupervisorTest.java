@@ -2,9 +2,9 @@ package io.gossipdiscovery.internal.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.internal.metrics.Counters;
 import io.gossipdiscovery.internal.node.Network;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.NodeMemory;
 import io.gossipdiscovery.internal.swim.Swim;
 import io.gossipdiscovery.internal.transport.Await;
@@ -35,8 +35,7 @@ class SupervisorTest implements Supervisor.Owner, ProtocolDriver.Owner {
         NodeId self = new NodeId(Address.of(ip, transport.port()), 1);
         supervisor =
                 new Supervisor(
-                        new Engine(
-                                GossipConfig.local(), self, eventLoop, transport, List.of(), this),
+                        new Engine(NodeConfig.local(), self, eventLoop, transport, List.of(), this),
                         this);
         supervisor.start();
     }

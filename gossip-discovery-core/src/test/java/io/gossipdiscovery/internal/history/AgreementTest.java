@@ -3,13 +3,13 @@ package io.gossipdiscovery.internal.history;
 import static io.gossipdiscovery.internal.history.TestMembers.member;
 import static io.gossipdiscovery.internal.history.TestMembers.node;
 import static io.gossipdiscovery.internal.history.TestMembers.unknown;
-import static io.gossipdiscovery.model.FailureEvidence.NO_REPLY;
+import static io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence.NO_REPLY;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.diagnostics.Explanation.Agreement;
-import io.gossipdiscovery.diagnostics.HistoryEntry;
-import io.gossipdiscovery.diagnostics.HistoryEntry.Kind;
+import io.gossipdiscovery.internal.shared.diagnostics.Explanation.Agreement;
+import io.gossipdiscovery.internal.shared.diagnostics.HistoryEntry;
+import io.gossipdiscovery.internal.shared.diagnostics.HistoryEntry.Kind;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;

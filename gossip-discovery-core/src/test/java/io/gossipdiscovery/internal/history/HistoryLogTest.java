@@ -6,8 +6,8 @@ import static io.gossipdiscovery.internal.history.TestMembers.unknown;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.diagnostics.HistoryEntry;
-import io.gossipdiscovery.diagnostics.HistoryEntry.Kind;
+import io.gossipdiscovery.internal.shared.diagnostics.HistoryEntry;
+import io.gossipdiscovery.internal.shared.diagnostics.HistoryEntry.Kind;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 

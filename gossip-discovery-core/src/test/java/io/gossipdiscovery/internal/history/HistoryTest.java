@@ -5,19 +5,19 @@ import static io.gossipdiscovery.internal.history.TestMembers.noReply;
 import static io.gossipdiscovery.internal.history.TestMembers.node;
 import static io.gossipdiscovery.internal.history.TestMembers.reply;
 import static io.gossipdiscovery.internal.history.TestMembers.unknown;
-import static io.gossipdiscovery.model.FailureEvidence.NO_REPLY;
+import static io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence.NO_REPLY;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.gossipdiscovery.diagnostics.Explanation;
-import io.gossipdiscovery.diagnostics.Explanation.ReplyPath;
-import io.gossipdiscovery.diagnostics.Explanation.Status;
-import io.gossipdiscovery.diagnostics.HistoryEntry;
-import io.gossipdiscovery.diagnostics.HistoryEntry.Kind;
+import io.gossipdiscovery.internal.shared.diagnostics.Explanation;
+import io.gossipdiscovery.internal.shared.diagnostics.Explanation.ReplyPath;
+import io.gossipdiscovery.internal.shared.diagnostics.Explanation.Status;
+import io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence;
+import io.gossipdiscovery.internal.shared.diagnostics.HistoryEntry;
+import io.gossipdiscovery.internal.shared.diagnostics.HistoryEntry.Kind;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.messaging.UserEvent;
-import io.gossipdiscovery.model.FailureEvidence;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.Member;

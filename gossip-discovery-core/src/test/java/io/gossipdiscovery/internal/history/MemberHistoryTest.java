@@ -4,20 +4,20 @@ import static io.gossipdiscovery.internal.history.TestMembers.member;
 import static io.gossipdiscovery.internal.history.TestMembers.node;
 import static io.gossipdiscovery.internal.history.TestMembers.reply;
 import static io.gossipdiscovery.internal.history.TestMembers.unknown;
-import static io.gossipdiscovery.model.FailureEvidence.NO_REPLY;
+import static io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence.NO_REPLY;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.gossipdiscovery.diagnostics.Explanation.Kind;
-import io.gossipdiscovery.diagnostics.Explanation.Probe;
-import io.gossipdiscovery.diagnostics.Explanation.ReplyPath;
-import io.gossipdiscovery.diagnostics.Explanation.Report;
-import io.gossipdiscovery.diagnostics.Explanation.Step;
-import io.gossipdiscovery.diagnostics.Explanation.TcpAnswer;
+import io.gossipdiscovery.internal.shared.diagnostics.Explanation.Kind;
+import io.gossipdiscovery.internal.shared.diagnostics.Explanation.Probe;
+import io.gossipdiscovery.internal.shared.diagnostics.Explanation.ReplyPath;
+import io.gossipdiscovery.internal.shared.diagnostics.Explanation.Report;
+import io.gossipdiscovery.internal.shared.diagnostics.Explanation.Step;
+import io.gossipdiscovery.internal.shared.diagnostics.Explanation.TcpAnswer;
+import io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult;
-import io.gossipdiscovery.model.FailureEvidence;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 

@@ -6,8 +6,8 @@ import static io.gossipdiscovery.internal.history.TestMembers.reply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.diagnostics.Explanation.ReplyPath;
-import io.gossipdiscovery.diagnostics.NodeActivity.Minute;
+import io.gossipdiscovery.internal.shared.diagnostics.Explanation.ReplyPath;
+import io.gossipdiscovery.internal.shared.diagnostics.NodeActivity.Minute;
 import io.gossipdiscovery.model.NodeId;
 
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package io.gossipdiscovery.internal.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.diagnostics.NodeActivity.RejectedSender;
+import io.gossipdiscovery.internal.shared.diagnostics.NodeActivity.RejectedSender;
 import io.gossipdiscovery.internal.swim.message.Rejection;
 import io.gossipdiscovery.model.Address;
 

@@ -1,9 +1,9 @@
 package io.gossipdiscovery.internal.history;
 
-import io.gossipdiscovery.diagnostics.Explanation.ReplyPath;
+import io.gossipdiscovery.internal.shared.diagnostics.Explanation.ReplyPath;
+import io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.FailureEvidence;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.Member;

@@ -10,7 +10,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.diagnostics.Explanation;
+import io.gossipdiscovery.internal.shared.diagnostics.Explanation;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.internal.transport.Await;
@@ -126,12 +127,12 @@ class ClusterTest {
         awaitStatus(one, two.self().address(), MemberStatus.DEAD);
         awaitStatus(three, two.self().address(), MemberStatus.DEAD);
         awaitListed(one, "cart");
-        Explanation why = one.diagnostics().explain(two.self().address());
+        Explanation why = NodeAccess.inspect(one).explain(two.self().address());
         assertThat(why.steps())
                 .extracting(Explanation.Step::kind)
                 .contains(Explanation.Kind.SUSPECTED, Explanation.Kind.DECLARED_DEAD);
         assertThat(why.toString()).startsWith(two.self() + " is DEAD");
-        assertThat(one.diagnostics().explain(three.self().address()).steps()).isEmpty();
+        assertThat(NodeAccess.inspect(one).explain(three.self().address()).steps()).isEmpty();
     }
 
     @Test
@@ -176,8 +177,8 @@ class ClusterTest {
         Address own = new Address(one.self().address().high(), one.self().address().low(), 1);
         GossipDiscovery two =
                 nodes.add(
-                        GossipDiscovery.start(
-                                one.config(),
+                        NodeAccess.start(
+                                NodeAccess.inspect(one).config(),
                                 () -> List.of(one.self().address(), own.withPort(2))));
         awaitAllKnown(one, two);
     }

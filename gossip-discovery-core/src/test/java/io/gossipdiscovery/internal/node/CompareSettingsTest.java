@@ -5,10 +5,11 @@ import static io.gossipdiscovery.internal.node.Nodes.awaitAllKnown;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.diagnostics.SettingsComparison;
-import io.gossipdiscovery.diagnostics.SettingsComparison.Difference;
 import io.gossipdiscovery.internal.encryption.EncryptionKey;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.diagnostics.SettingsComparison;
+import io.gossipdiscovery.internal.shared.diagnostics.SettingsComparison.Difference;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -31,14 +32,14 @@ class CompareSettingsTest {
                         config ->
                                 config.key(KEY)
                                         .seeds(one.self().address().toString())
-                                        .probe(GossipConfig.lan().probe()));
+                                        .probe(NodeConfig.lan().probe()));
         awaitAllKnown(one, two, three);
         one.diagnostics().addSetting("library", "1");
         two.diagnostics().addSetting("library", "2");
         three.diagnostics().addSetting("library", "1");
 
         SettingsComparison settings =
-                one.diagnostics().compareSettings(Duration.ofMinutes(1)).join();
+                NodeAccess.inspect(one).compareSettings(Duration.ofMinutes(1)).join();
         assertThat(settings.members()).hasSize(3);
         assertThat(settings.missing()).isEmpty();
         assertThat(settings.differences())

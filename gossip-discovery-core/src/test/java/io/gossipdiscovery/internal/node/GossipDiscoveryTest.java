@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.internal.common.Limits;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.model.Address;
@@ -173,7 +174,7 @@ class GossipDiscoveryTest {
     void aClosedNodeStillReturnsTheLastCatalog() {
         GossipDiscovery one = nodes.at("127.0.0.1");
         GossipDiscovery two = nodes.at("127.0.0.2", one);
-        assertThat(one.diagnostics().cpuTime()).isPositive();
+        assertThat(NodeAccess.inspect(one).cpuTime()).isPositive();
         two.register(instance("cart", "2"));
         awaitListed(one, "cart", "2");
         one.close();

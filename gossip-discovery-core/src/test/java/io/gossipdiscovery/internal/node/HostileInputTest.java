@@ -8,9 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.internal.encryption.PacketCipher;
 import io.gossipdiscovery.internal.metrics.Counters;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.PacketWriter;
 import io.gossipdiscovery.internal.swim.message.Rejection;
@@ -143,7 +143,7 @@ class HostileInputTest {
     }
 
     private GossipDiscovery start(Duration frameTimeout) {
-        GossipConfig config = GossipConfig.local().cluster(CLUSTER).bind("127.0.0.1", 0);
+        NodeConfig config = NodeConfig.local().cluster(CLUSTER).bind("127.0.0.1", 0);
         return nodes.add(
                 RunningNode.start(
                         config,

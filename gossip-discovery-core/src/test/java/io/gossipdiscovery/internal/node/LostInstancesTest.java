@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.TcpProbe;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.internal.transport.EventLoopThread;
 import io.gossipdiscovery.internal.transport.Transport;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.spi.TcpProbe;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -68,8 +68,7 @@ class LostInstancesTest {
 
     private GossipDiscovery start(List<Address> seeds) {
         return nodes.add(
-                RunningNode.start(
-                        GossipConfig.local().cluster("test"), () -> seeds, new Firewall()));
+                RunningNode.start(NodeConfig.local().cluster("test"), () -> seeds, new Firewall()));
     }
 
     /**

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.internal.catalog.MemberCatalog;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.messaging.UserEvent;
@@ -122,7 +123,7 @@ class MessagingUnderStrainTest {
         one.messaging().publish("test", NOTHING);
 
         Await.until("the event arrives", () -> received.get() == 1);
-        assertThat(one.diagnostics().compareSettings(LONG).join()).isNotNull();
+        assertThat(NodeAccess.inspect(one).compareSettings(LONG).join()).isNotNull();
     }
 
     @Test

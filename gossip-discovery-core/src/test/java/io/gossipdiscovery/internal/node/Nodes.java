@@ -2,7 +2,7 @@ package io.gossipdiscovery.internal.node;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.model.Address;
@@ -36,8 +36,8 @@ public final class Nodes implements AfterEachCallback {
     }
 
     GossipDiscovery start(
-            String host, UnaryOperator<GossipConfig> differences, SwimListener... instruments) {
-        GossipConfig config = GossipConfig.local().cluster("test").bind(host, 0);
+            String host, UnaryOperator<NodeConfig> differences, SwimListener... instruments) {
+        NodeConfig config = NodeConfig.local().cluster("test").bind(host, 0);
         return add(RunningNode.start(differences.apply(config), instruments));
     }
 

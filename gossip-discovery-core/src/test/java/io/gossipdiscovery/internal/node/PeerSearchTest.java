@@ -5,9 +5,10 @@ import static io.gossipdiscovery.internal.node.Nodes.awaitAllKnown;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.seeds.Seeds;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.internal.transport.Await;
 
 import org.junit.jupiter.api.Test;
@@ -65,7 +66,7 @@ class PeerSearchTest {
         SeedSource unreliable =
                 () -> {
                     if (calls.incrementAndGet() == 1) {
-                        throw new IllegalStateException("on purpose: the first look-up fails");
+                        throw new IllegalStateException("on purpose: the first lookup fails");
                     }
                     return List.of(one.self().address());
                 };
@@ -93,7 +94,7 @@ class PeerSearchTest {
 
         awaitAllKnown(one, two);
         Await.until("it hangs", () -> called.getCount() == 0);
-        assertThat(two.diagnostics().seeds().get(0).failure()).isEqualTo("no answer yet");
+        assertThat(NodeAccess.inspect(two).seeds().get(0).failure()).isEqualTo("no answer yet");
         two.close();
         assertThat(two.isRunning()).isFalse();
         assertThat(end.join()).isEqualTo("interrupted");
@@ -108,7 +109,7 @@ class PeerSearchTest {
     }
 
     private GossipDiscovery start(String ip, SeedSource... seeds) {
-        GossipConfig config = GossipConfig.local().cluster("test").bind(ip, 0);
-        return nodes.add(GossipDiscovery.start(config, seeds));
+        NodeConfig config = NodeConfig.local().cluster("test").bind(ip, 0);
+        return nodes.add(NodeAccess.start(config, seeds));
     }
 }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.internal.seeds.Seeds;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.messaging.Answers;
@@ -136,7 +136,7 @@ class RestartAfterFailureTest {
         Seeds seeds = Seeds.parse(List.of(peer.self().address().toString()));
         return nodes.add(
                 RunningNode.start(
-                        GossipConfig.local().cluster("test").bind("127.0.0.1", 0),
+                        NodeConfig.local().cluster("test").bind("127.0.0.1", 0),
                         seeds,
                         network,
                         failing));

@@ -8,9 +8,9 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatNullPointerException;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.seeds.Seeds;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.messaging.Messaging;
 
@@ -175,7 +175,7 @@ class SharedThreadsTest {
                     return List.of();
                 };
         SeedSource working = () -> List.of(one.self().address());
-        GossipConfig config = GossipConfig.local().cluster("test").bind("127.0.0.2", 0);
+        NodeConfig config = NodeConfig.local().cluster("test").bind("127.0.0.2", 0);
         Seeds seeds = new Seeds(List.of(blocking, working));
 
         awaitAllKnown(one, nodes.add(RunningNode.start(config, seeds, Network.SOCKETS)));

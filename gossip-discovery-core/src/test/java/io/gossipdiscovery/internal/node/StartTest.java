@@ -11,11 +11,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.config.BindConfig;
-import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.config.SecurityConfig;
-import io.gossipdiscovery.config.SecurityMode;
 import io.gossipdiscovery.config.StartFailedException;
+import io.gossipdiscovery.internal.shared.config.BindConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.config.SecurityConfig;
+import io.gossipdiscovery.internal.shared.config.SecurityMode;
 import io.gossipdiscovery.internal.transport.Await;
 
 import org.junit.jupiter.api.Test;
@@ -37,8 +37,8 @@ class StartTest {
     @RegisterExtension final Nodes nodes = new Nodes();
 
     static Stream<Arguments> refusals() {
-        SecurityConfig auto = GossipConfig.lan().security();
-        SecurityConfig none = GossipConfig.lan().security().withMode(SecurityMode.NONE);
+        SecurityConfig auto = NodeConfig.lan().security();
+        SecurityConfig none = NodeConfig.lan().security().withMode(SecurityMode.NONE);
         return Stream.of(
                 arguments("localhost", "", auto, BAD_ADDRESS, "bind.address"),
                 arguments("node.example", "", none, BAD_ADDRESS, "bind.address"),
@@ -61,7 +61,7 @@ class StartTest {
             StartFailedException.Reason reason,
             String property) {
         BindConfig place =
-                GossipConfig.lan().bind().withAddress(bind).withAdvertisedAddress(advertised);
+                NodeConfig.lan().bind().withAddress(bind).withAdvertisedAddress(advertised);
         StartFailedException refusal = refusal(config(place).security(security));
         assertThat(refusal.reason()).isEqualTo(reason);
         assertThat(refusal).hasMessageContaining(property);
@@ -85,7 +85,7 @@ class StartTest {
     void theFirstFreePortOfARangeIsUsed() {
         GossipDiscovery one = nodes.at("127.0.0.1");
         int first = one.self().address().port();
-        BindConfig range = GossipConfig.lan().bind().withPorts(first, Math.min(first + 50, 65535));
+        BindConfig range = NodeConfig.lan().bind().withPorts(first, Math.min(first + 50, 65535));
         GossipDiscovery two = nodes.add(RunningNode.start(config(range)));
         assertThat(two.self().address().port()).isBetween(first + 1, first + 50);
     }
@@ -93,10 +93,7 @@ class StartTest {
     @Test
     void theAdvertisedAddressIdentifiesTheNode() {
         BindConfig behind =
-                GossipConfig.lan()
-                        .bind()
-                        .withAdvertisedAddress("127.0.0.5")
-                        .withAdvertisedPort(4000);
+                NodeConfig.lan().bind().withAdvertisedAddress("127.0.0.5").withAdvertisedPort(4000);
         GossipDiscovery node = nodes.add(RunningNode.start(config(behind)));
         assertThat(node.self().address()).hasToString("127.0.0.5:4000");
     }
@@ -104,8 +101,8 @@ class StartTest {
     @Test
     void aWildcardNeedsAnAdvertisedAddress() {
         BindConfig all =
-                GossipConfig.lan().bind().withAddress("0.0.0.0").withAdvertisedAddress("127.0.0.1");
-        GossipConfig config = config(all).withoutEncryption();
+                NodeConfig.lan().bind().withAddress("0.0.0.0").withAdvertisedAddress("127.0.0.1");
+        NodeConfig config = config(all).withoutEncryption();
         GossipDiscovery one = nodes.add(RunningNode.start(config));
         GossipDiscovery two = nodes.at("127.0.0.2", one);
         Nodes.awaitAllKnown(one, two);
@@ -149,24 +146,24 @@ class StartTest {
                 "10.0.0.7"
             })
     void aSeedMustBeHostAndPort(String seed) {
-        assertThatThrownBy(() -> RunningNode.start(GossipConfig.lan().seeds(seed)))
+        assertThatThrownBy(() -> RunningNode.start(NodeConfig.lan().seeds(seed)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("'" + seed + "'");
     }
 
     private void assertTaken(int port) {
         StartFailedException refusal =
-                refusal(config(GossipConfig.lan().bind().withPorts(port, port)));
+                refusal(config(NodeConfig.lan().bind().withPorts(port, port)));
         assertThat(refusal.reason()).isEqualTo(PORT_TAKEN);
         assertThat(refusal).hasMessageContaining("bind.port " + port);
     }
 
-    private static StartFailedException refusal(GossipConfig config) {
+    private static StartFailedException refusal(NodeConfig config) {
         return catchThrowableOfType(StartFailedException.class, () -> RunningNode.start(config));
     }
 
-    private static GossipConfig config(BindConfig bind) {
-        return GossipConfig.local().cluster("test").bind(bind).seeds(List.of());
+    private static NodeConfig config(BindConfig bind) {
+        return NodeConfig.local().cluster("test").bind(bind).seeds(List.of());
     }
 
     private static boolean hasIPv6() {

@@ -3,10 +3,11 @@ package io.gossipdiscovery.internal.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.NodeReader;
-import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.config.StartFailedException;
 import io.gossipdiscovery.config.StartFailedException.Reason;
+import io.gossipdiscovery.internal.shared.client.NodeClient;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.internal.transport.Frame;
 import io.gossipdiscovery.model.Address;
@@ -120,7 +121,7 @@ class StrainedJvmTest {
 
     private static GossipDiscovery start(String seed) {
         return RunningNode.start(
-                GossipConfig.local().cluster("test").bind("127.0.0.1", 0).seeds(seed));
+                NodeConfig.local().cluster("test").bind("127.0.0.1", 0).seeds(seed));
     }
 
     static final class Strangers {
@@ -138,7 +139,7 @@ class StrainedJvmTest {
                     // the node has closed it
                 }
             }
-            new NodeReader(GossipConfig.local().cluster("test")).members(address);
+            new NodeClient(NodeConfig.local().cluster("test")).members(address);
             assertThat(node.diagnostics().counters()).containsEntry("failures", 0L);
             assertThat(node.diagnostics().counters().get("rejected.capacity")).isPositive();
         }
@@ -161,10 +162,10 @@ class StrainedJvmTest {
     /** Uses all file descriptors, and frees one after each failed start. */
     static final class FewFiles {
         public static void main(String[] arguments) throws Exception {
-            GossipConfig config = GossipConfig.local().cluster("test");
-            try (GossipDiscovery first = GossipDiscovery.start(config)) {
+            NodeConfig config = NodeConfig.local().cluster("test");
+            try (GossipDiscovery first = NodeAccess.start(config)) {
                 // Loads the classes of a start and of its failure, which needs file descriptors.
-                GossipConfig taken = config.bind("127.0.0.1", first.self().address().port());
+                NodeConfig taken = config.bind("127.0.0.1", first.self().address().port());
                 assertThat(failureOfStart(taken)).isEqualTo(Reason.PORT_TAKEN);
             }
             List<Closeable> files = new ArrayList<>();
@@ -187,9 +188,9 @@ class StrainedJvmTest {
             assertThat(failures).hasSizeGreaterThan(2).containsOnly(Reason.NO_SOCKETS, null);
         }
 
-        private static Reason failureOfStart(GossipConfig config) {
+        private static Reason failureOfStart(NodeConfig config) {
             try {
-                GossipDiscovery.start(config).close();
+                NodeAccess.start(config).close();
                 return null;
             } catch (StartFailedException e) {
                 return e.reason();
@@ -206,7 +207,7 @@ class StrainedJvmTest {
             node.joined().get(30, TimeUnit.SECONDS);
             node.register(Nodes.instance("strained", "1"));
             node.awaitVisible(1, LONG).get(30, TimeUnit.SECONDS);
-            node.diagnostics().compareSettings(LONG).get(30, TimeUnit.SECONDS);
+            NodeAccess.inspect(node).compareSettings(LONG).get(30, TimeUnit.SECONDS);
             node.drain(LONG).get(30, TimeUnit.SECONDS);
             node.leave(LONG).get(30, TimeUnit.SECONDS);
         }

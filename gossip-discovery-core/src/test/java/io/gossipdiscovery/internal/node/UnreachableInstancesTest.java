@@ -5,6 +5,7 @@ import static io.gossipdiscovery.internal.node.Nodes.instance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.model.Instance;
 
@@ -24,8 +25,9 @@ class UnreachableInstancesTest {
         Nodes.awaitListed(cart, "stock", "1", "2");
         assertThat(stock.diagnostics().unreachableInstances()).isEmpty();
 
-        cart.diagnostics().reportUnreachable(stock.self(), Instance.of("stock", "9", "1.2.3.4", 5));
-        cart.diagnostics().reportUnreachable(stock.self(), wrong);
+        NodeAccess.inspect(cart)
+                .reportUnreachable(stock.self(), Instance.of("stock", "9", "1.2.3.4", 5));
+        NodeAccess.inspect(cart).reportUnreachable(stock.self(), wrong);
         Await.until("stock knows", () -> !stock.diagnostics().unreachableInstances().isEmpty());
         assertThat(stock.diagnostics().unreachableInstances()).containsExactly(wrong);
 

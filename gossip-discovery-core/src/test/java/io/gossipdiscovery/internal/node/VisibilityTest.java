@@ -9,8 +9,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.config.ProbeConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.config.ProbeConfig;
 import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -89,7 +89,7 @@ class VisibilityTest {
         GossipDiscovery gone = nodes.at("127.0.0.1");
         // With such slow probes, the closed node stays a member, so the wait cannot end by itself.
         ProbeConfig slow =
-                GossipConfig.lan()
+                NodeConfig.lan()
                         .probe()
                         .withInterval(LONG)
                         .withTimeout(LONG.dividedBy(2))

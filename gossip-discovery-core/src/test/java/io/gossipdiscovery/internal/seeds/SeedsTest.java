@@ -3,7 +3,7 @@ package io.gossipdiscovery.internal.seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.config.SeedSource;
-import io.gossipdiscovery.diagnostics.SeedLookup;
+import io.gossipdiscovery.internal.shared.diagnostics.SeedLookup;
 import io.gossipdiscovery.model.Address;
 
 import org.junit.jupiter.api.Test;
@@ -19,7 +19,7 @@ class SeedsTest {
     private static final Address NINE = Address.parse("127.0.0.9:1");
 
     @Test
-    void addressesAreKnownBeforeTheLookUp() {
+    void addressesAreKnownBeforeTheLookup() {
         Seeds seeds = Seeds.parse(List.of("127.0.0.8:1", "[::1]:2", "127.0.0.8:1", "localhost:3"));
         List<List<Address>> found = new ArrayList<>();
         seeds.resolve(Runnable::run, found::add);

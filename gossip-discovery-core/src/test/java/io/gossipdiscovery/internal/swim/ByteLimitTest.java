@@ -1,10 +1,10 @@
 package io.gossipdiscovery.internal.swim;
 
-import static io.gossipdiscovery.model.FailureEvidence.NO_REPLY;
+import static io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence.NO_REPLY;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 
@@ -51,8 +51,8 @@ class ByteLimitTest {
         assertThat(node.sentRumors(Rumor.Alive.class)).contains(new Rumor.Alive(TestNode.SELF, 2));
     }
 
-    private static GossipConfig config(int bytesPerSecond) {
-        GossipConfig lan = GossipConfig.lan();
+    private static NodeConfig config(int bytesPerSecond) {
+        NodeConfig lan = NodeConfig.lan();
         return lan.dissemination(lan.dissemination().withBytesPerSecond(bytesPerSecond));
     }
 }

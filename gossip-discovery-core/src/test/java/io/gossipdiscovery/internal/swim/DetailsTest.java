@@ -5,9 +5,9 @@ import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.diagnostics.MemberDetails;
-import io.gossipdiscovery.diagnostics.MemberDetails.Traffic;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.diagnostics.MemberDetails;
+import io.gossipdiscovery.internal.shared.diagnostics.MemberDetails.Traffic;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.PacketReader;
 import io.gossipdiscovery.internal.swim.message.PacketWriter;
@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
 class DetailsTest {
     private static final NodeId A = nodeId(2, 100);
     private static final NodeId CLIENT = nodeId(99, 7);
-    private static final String CLUSTER = GossipConfig.lan().cluster();
+    private static final String CLUSTER = NodeConfig.lan().cluster();
 
     @Test
     void anUnansweredPingIsReportedUntilTheAnswerArrives() {

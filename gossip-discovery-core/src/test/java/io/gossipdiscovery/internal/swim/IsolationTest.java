@@ -4,7 +4,7 @@ import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.model.MemberStatus;
@@ -21,7 +21,7 @@ class IsolationTest {
 
     @Test
     void anIsolatedNodeDeclaresNobodyDead() {
-        TestNode node = withMembers(9, GossipConfig.lan());
+        TestNode node = withMembers(9, NodeConfig.lan());
         node.run(MINUTE);
         assertThat(node.swim.isIsolated()).isTrue();
         assertThat(statuses(node, 9)).containsOnly(MemberStatus.SUSPECT);
@@ -29,7 +29,7 @@ class IsolationTest {
 
     @Test
     void afterFiveMinutesOfIsolationMembersAreDeclaredDead() {
-        TestNode node = withMembers(9, GossipConfig.lan());
+        TestNode node = withMembers(9, NodeConfig.lan());
         node.run(6 * MINUTE);
         assertThat(node.swim.isIsolated()).isFalse();
         assertThat(statuses(node, 9)).containsOnly(MemberStatus.DEAD);
@@ -37,14 +37,14 @@ class IsolationTest {
 
     @Test
     void aClusterOfThreeIsTooSmallForIsolation() {
-        TestNode node = withMembers(2, GossipConfig.lan());
+        TestNode node = withMembers(2, NodeConfig.lan());
         node.run(MINUTE);
         assertThat(statuses(node, 2)).containsOnly(MemberStatus.DEAD);
     }
 
     @Test
     void threeRepliesEndTheIsolation() {
-        TestNode node = withMembers(9, GossipConfig.lan());
+        TestNode node = withMembers(9, NodeConfig.lan());
         node.run(MINUTE / 2);
         assertThat(node.swim.isIsolated()).isTrue();
         answerPingsFrom(node, 1, 2, 3);
@@ -75,7 +75,7 @@ class IsolationTest {
         return nodeId(i + 1, 1);
     }
 
-    private static TestNode withMembers(int others, GossipConfig config) {
+    private static TestNode withMembers(int others, NodeConfig config) {
         TestNode node = new TestNode(config);
         for (int i = 1; i <= others; i++) {
             node.receive(member(i), new Rumor.Alive(member(i), 1));

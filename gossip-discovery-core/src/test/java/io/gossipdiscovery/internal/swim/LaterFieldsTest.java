@@ -75,7 +75,7 @@ class LaterFieldsTest {
 
         assertThat(node.member(OWNER).links())
                 .map(SiteLink::state)
-                .containsExactly(SiteLink.State.SILENT);
+                .containsExactly(SiteLink.State.DISCONNECTED);
     }
 
     private void assertKnown(long version) {

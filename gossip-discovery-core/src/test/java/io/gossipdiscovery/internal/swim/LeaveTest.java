@@ -1,12 +1,12 @@
 package io.gossipdiscovery.internal.swim;
 
+import static io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence.NO_REPLY;
 import static io.gossipdiscovery.internal.swim.TestNode.SELF;
 import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
-import static io.gossipdiscovery.model.FailureEvidence.NO_REPLY;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.model.MemberStatus;
@@ -77,7 +77,7 @@ class LeaveTest {
 
     @Test
     void aNodeWithoutPeersStopsAtOnce() {
-        TestNode node = new TestNode(GossipConfig.lan());
+        TestNode node = new TestNode(NodeConfig.lan());
         node.swim.leave(node.now, 0);
         node.run(50);
         assertThat(node.leavesCompleted).isEqualTo(1);

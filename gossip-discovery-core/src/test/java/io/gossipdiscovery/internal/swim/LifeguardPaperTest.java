@@ -1,14 +1,14 @@
 package io.gossipdiscovery.internal.swim;
 
+import static io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence.NO_REPLY;
 import static io.gossipdiscovery.internal.swim.TestNode.MILLI;
 import static io.gossipdiscovery.internal.swim.TestNode.SELF;
 import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
-import static io.gossipdiscovery.model.FailureEvidence.NO_REPLY;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.config.ProbeConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.config.ProbeConfig;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.model.MemberStatus;
@@ -264,12 +264,12 @@ class LifeguardPaperTest {
             members[i] = nodeId(i + 2, 1);
         }
         ProbeConfig rareProbes =
-                GossipConfig.lan()
+                NodeConfig.lan()
                         .probe()
                         .withInterval(Duration.ofMinutes(1))
                         .withTimeout(Duration.ofMillis(200))
                         .withHealthCeiling(1);
-        TestNode node = new TestNode(GossipConfig.lan().probe(rareProbes));
+        TestNode node = new TestNode(NodeConfig.lan().probe(rareProbes));
         for (NodeId member : members) {
             node.receive(member, new Rumor.Alive(member, 1));
         }

@@ -5,7 +5,8 @@ import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence;
 import io.gossipdiscovery.internal.swim.membership.MemberState;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Rumor;
@@ -13,7 +14,6 @@ import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
 import io.gossipdiscovery.internal.swim.runtime.TcpOutcome;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.FailureEvidence;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 
@@ -61,7 +61,7 @@ class LifelinesTest {
 
     @Test
     void lifelinesCanBeTurnedOff() {
-        GossipConfig lan = GossipConfig.lan();
+        NodeConfig lan = NodeConfig.lan();
         TestNode node = new TestNode(lan.probe(lan.probe().withLifelines(0)));
         node.receive(A, new Rumor.Alive(A, 1));
         node.run(10_000);

@@ -1,15 +1,15 @@
 package io.gossipdiscovery.internal.swim;
 
+import static io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence.NO_REPLY;
 import static io.gossipdiscovery.internal.swim.TestNode.SELF;
 import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
-import static io.gossipdiscovery.model.FailureEvidence.NO_REPLY;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence;
 import io.gossipdiscovery.internal.swim.message.MetadataCodec;
 import io.gossipdiscovery.internal.swim.message.Rumor;
-import io.gossipdiscovery.model.FailureEvidence;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
@@ -109,7 +109,7 @@ class MergeLawsTest {
         Map<Long, List<String>> views = new HashMap<>();
         int repeated = 0;
         for (int i = 0; i < 2_000; i++) {
-            TestNode node = new TestNode(GossipConfig.lan());
+            TestNode node = new TestNode(NodeConfig.lan());
             rumors(random, 1 + random.nextInt(4)).forEach(rumor -> node.receive(SENDER, rumor));
             List<String> view = liveView(node);
             long hash = node.swim.viewHash();
@@ -138,7 +138,7 @@ class MergeLawsTest {
 
     /** Returns what a new node knows about others after these rumors, sorted by id. */
     private static List<Member> viewAfter(List<Rumor> rumors) {
-        TestNode node = new TestNode(GossipConfig.lan());
+        TestNode node = new TestNode(NodeConfig.lan());
         rumors.forEach(rumor -> node.receive(SENDER, rumor));
         return node.swim.members().stream()
                 .filter(member -> !member.id().equals(SELF))

@@ -1,19 +1,19 @@
 package io.gossipdiscovery.internal.swim;
 
+import static io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence.NO_REPLY;
 import static io.gossipdiscovery.internal.swim.TestNode.SELF;
 import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
-import static io.gossipdiscovery.model.FailureEvidence.NO_REPLY;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Rejection;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.runtime.TcpOutcome;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.FailureEvidence;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
@@ -96,7 +96,7 @@ class SwimTest {
 
     @Test
     void metadataOfAnUnknownMemberAddsItAsAlive() {
-        TestNode node = new TestNode(GossipConfig.lan());
+        TestNode node = new TestNode(NodeConfig.lan());
         node.receive(B, TestNode.metadata(A, 1, "service"));
         assertThat(node.member(A).status()).isEqualTo(MemberStatus.ALIVE);
         assertThat(node.member(A).incarnation()).isZero();
@@ -147,7 +147,7 @@ class SwimTest {
 
     @Test
     void aLeavingNodeSendsNoSyncRequests() {
-        TestNode node = new TestNode(GossipConfig.lan());
+        TestNode node = new TestNode(NodeConfig.lan());
         node.swim.leave(node.now, 0);
         node.swim.setSeeds(node.now, List.of(A.address()));
         node.receive(A, new Message.Ping(1, 42, 0));
@@ -232,7 +232,7 @@ class SwimTest {
 
     @Test
     void aNodeWithoutPeersKeepsAskingItsSeeds() {
-        TestNode node = new TestNode(GossipConfig.lan());
+        TestNode node = new TestNode(NodeConfig.lan());
         node.swim.setSeeds(node.now, List.of(A.address(), SELF.address(), A.address()));
         node.run(60_000);
         assertThat(node.sent.size()).isBetween(45, 80);
@@ -248,7 +248,7 @@ class SwimTest {
 
     @Test
     void anUnknownSenderIsAddedAndAskedForASync() {
-        TestNode node = new TestNode(GossipConfig.lan());
+        TestNode node = new TestNode(NodeConfig.lan());
         node.receive(A, new Message.Ping(1, 0, 0));
         assertThat(node.takeSent(Message.SyncRequest.class)).hasSize(1);
         assertThat(node.member(A).status()).as("a sender is alive").isEqualTo(MemberStatus.ALIVE);

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.internal.swim;
 
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.PacketWriter;
 import io.gossipdiscovery.internal.swim.message.Rumor;
@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 public final class TestCluster {
     private static final long STEP_NANOS = 1_000_000;
 
-    private final GossipConfig config = GossipConfig.lan();
+    private final NodeConfig config = NodeConfig.lan();
     private final Map<Address, Swim> nodes = new LinkedHashMap<>();
     private final Queue<Runnable> arriving = new ArrayDeque<>();
     private long now;

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.internal.swim;
 
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.message.WireVersions;
 import io.gossipdiscovery.internal.swim.runtime.Outbox;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
@@ -17,12 +17,12 @@ public final class TestContext {
     private TestContext() {}
 
     /** A context whose packets go nowhere. */
-    public static SwimContext of(GossipConfig config, SwimListener listener) {
+    public static SwimContext of(NodeConfig config, SwimListener listener) {
         return of(config, listener, () -> {});
     }
 
     /** A context that runs an action for each packet, which may throw. */
-    public static SwimContext of(GossipConfig config, SwimListener listener, Runnable onPacket) {
+    public static SwimContext of(NodeConfig config, SwimListener listener, Runnable onPacket) {
         Outbox outbox =
                 new Outbox() {
                     @Override

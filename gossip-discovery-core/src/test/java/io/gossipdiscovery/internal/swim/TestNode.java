@@ -1,8 +1,8 @@
 package io.gossipdiscovery.internal.swim;
 
-import static io.gossipdiscovery.model.FailureEvidence.NO_REPLY;
+import static io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence.NO_REPLY;
 
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.MetadataCodec;
 import io.gossipdiscovery.internal.swim.message.Packet;
@@ -66,10 +66,10 @@ public final class TestNode implements Outbox, SwimListener {
     public int gossipThrottled;
     public long now = 5_000 * MILLI;
 
-    private final GossipConfig config;
+    private final NodeConfig config;
     private final Set<Sent> answeredLifelines = new HashSet<>();
 
-    public TestNode(GossipConfig config) {
+    public TestNode(NodeConfig config) {
         this.config = config;
         swim =
                 new Swim(
@@ -84,10 +84,10 @@ public final class TestNode implements Outbox, SwimListener {
 
     /** A node with LAN timings that knows these members. */
     public static TestNode withMembers(NodeId... members) {
-        return withMembers(GossipConfig.lan(), members);
+        return withMembers(NodeConfig.lan(), members);
     }
 
-    public static TestNode withMembers(GossipConfig config, NodeId... members) {
+    public static TestNode withMembers(NodeConfig config, NodeId... members) {
         TestNode node = new TestNode(config);
         for (NodeId member : members) {
             node.receive(member, new Rumor.Alive(member, 1));

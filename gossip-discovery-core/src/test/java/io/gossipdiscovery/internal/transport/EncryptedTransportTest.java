@@ -3,13 +3,13 @@ package io.gossipdiscovery.internal.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.gossipdiscovery.NodeReader;
-import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.internal.encryption.EncryptionKey;
 import io.gossipdiscovery.internal.encryption.KeyRing;
 import io.gossipdiscovery.internal.encryption.KeyWarnings;
 import io.gossipdiscovery.internal.encryption.PacketCipher;
 import io.gossipdiscovery.internal.metrics.Counters;
+import io.gossipdiscovery.internal.shared.client.NodeClient;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.message.Rejection;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.model.Address;
@@ -51,8 +51,8 @@ class EncryptedTransportTest {
         eventLoop.loop().submit(() -> encrypted.open(end)).syncUninterruptibly();
         Address address = Address.of(ip, encrypted.port());
 
-        assertThatExceptionOfType(NodeReader.WrongKeyException.class)
-                .isThrownBy(() -> new NodeReader(GossipConfig.lan()).members(address));
+        assertThatExceptionOfType(NodeClient.WrongKeyException.class)
+                .isThrownBy(() -> new NodeClient(NodeConfig.lan()).members(address));
         assertThat(end.rejections).contains(Rejection.NOT_ENCRYPTED);
         assertThat(warnings).isEmpty();
 

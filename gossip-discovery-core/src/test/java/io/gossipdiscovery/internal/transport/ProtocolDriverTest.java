@@ -2,8 +2,8 @@ package io.gossipdiscovery.internal.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.internal.metrics.Counters;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.NodeMemory;
 import io.gossipdiscovery.internal.swim.Swim;
 import io.gossipdiscovery.internal.swim.message.Rejection;
@@ -61,7 +61,7 @@ class ProtocolDriverTest implements ProtocolDriver.Owner, SwimListener, Outbox {
         swim =
                 new Swim(
                         self,
-                        GossipConfig.local(),
+                        NodeConfig.local(),
                         WireVersions.CURRENT,
                         new Random(1),
                         this,

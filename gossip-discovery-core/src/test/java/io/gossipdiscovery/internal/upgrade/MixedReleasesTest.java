@@ -3,8 +3,6 @@ package io.gossipdiscovery.internal.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.NodeReader;
-import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.internal.encryption.EncryptionKey;
 import io.gossipdiscovery.internal.encryption.KeyRing;
 import io.gossipdiscovery.internal.encryption.PacketCipher;
@@ -13,6 +11,9 @@ import io.gossipdiscovery.internal.node.Network;
 import io.gossipdiscovery.internal.node.Nodes;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.seeds.Seeds;
+import io.gossipdiscovery.internal.shared.client.NodeClient;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Packet;
 import io.gossipdiscovery.internal.swim.message.PacketReader;
@@ -66,7 +67,7 @@ class MixedReleasesTest {
 
         Nodes.awaitListed(old, "orders", "old", "later");
         Nodes.awaitListed(later, "orders", "old", "later");
-        assertThat(new NodeReader(config(KEY)).members(old.self().address())).hasSize(2);
+        assertThat(new NodeClient(config(KEY)).members(old.self().address())).hasSize(2);
         assertThat(count(old, "version") + count(old, "malformed") + count(old, "truncated"))
                 .isZero();
         assertThat(log).isEmpty();
@@ -91,7 +92,7 @@ class MixedReleasesTest {
                         "Cannot exchange packets with " + address(joiner) + ": " + CONFLICT);
         assertThat(joiner.diagnostics().explainSeeds())
                 .containsExactly(address(seed) + " (" + CONFLICT + ")");
-        assertThat(seed.diagnostics().activity().rejections())
+        assertThat(NodeAccess.inspect(seed).activity().rejections())
                 .anyMatch(it -> it.reason().equals("VERSION"));
     }
 
@@ -224,8 +225,8 @@ class MixedReleasesTest {
                         new VersionConflicts(log::add, System::nanoTime)));
     }
 
-    private static GossipConfig config(String key) {
-        GossipConfig config = GossipConfig.local().cluster(CLUSTER).bind("127.0.0.1", 0);
+    private static NodeConfig config(String key) {
+        NodeConfig config = NodeConfig.local().cluster(CLUSTER).bind("127.0.0.1", 0);
         return key.equals("plain") ? config : config.key(key);
     }
 

@@ -11,6 +11,8 @@ import java.lang.annotation.Target;
 /**
  * Matches unless {@code gossip.discovery.enabled} or {@code spring.cloud.discovery.enabled} is
  * false.
+ *
+ * @since 0.1.0
  */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)

@@ -37,7 +37,11 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 
-/** Configures the node's actuator endpoint, info contributor and health checks. */
+/**
+ * Configures the node's actuator endpoint, info contributor and health checks.
+ *
+ * @since 0.1.0
+ */
 @AutoConfiguration(
         after = GossipDiscoveryAutoConfiguration.class,
         afterName = "org.springframework.cloud.autoconfigure.RefreshEndpointAutoConfiguration",

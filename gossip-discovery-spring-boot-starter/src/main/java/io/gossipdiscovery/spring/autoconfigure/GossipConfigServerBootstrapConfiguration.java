@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
-import io.gossipdiscovery.spring.internal.configserver.ConfigServerLookUp;
+import io.gossipdiscovery.spring.internal.configserver.ConfigServerLookup;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -22,18 +22,18 @@ import java.util.List;
 @ConditionalOnGossipDiscoveryEnabled
 final class GossipConfigServerBootstrapConfiguration {
 
-    /** Another registry offers its look-up as a function or as a discovery client. */
+    /** Another registry offers its lookup as a function or as a discovery client. */
     @Bean
     @Primary
-    ConfigServerLookUp gossipConfigServerLookUp(
+    ConfigServerLookup gossipConfigServerLookup(
             Environment environment,
             ObjectProvider<Function> functions,
             ObjectProvider<DiscoveryClient> client) {
-        return new ConfigServerLookUp(
+        return new ConfigServerLookup(
                 () -> GossipDiscoveryProperties.current(environment),
                 service ->
                         functions.stream()
-                                .filter(function -> !(function instanceof ConfigServerLookUp))
+                                .filter(function -> !(function instanceof ConfigServerLookup))
                                 .findFirst()
                                 .map(function -> function.apply(service))
                                 .or(

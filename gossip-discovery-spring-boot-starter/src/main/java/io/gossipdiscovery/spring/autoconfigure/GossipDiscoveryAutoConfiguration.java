@@ -1,9 +1,9 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
-import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.config.SeedSource;
-import io.gossipdiscovery.spi.node.NodeStarter;
-import io.gossipdiscovery.spi.node.SeedLists;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.node.NodeStarter;
+import io.gossipdiscovery.internal.shared.node.SeedLists;
 import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
 import io.gossipdiscovery.spring.discovery.InstanceFilter;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
@@ -12,6 +12,7 @@ import io.gossipdiscovery.spring.internal.discovery.MissingModuleCheck;
 import io.gossipdiscovery.spring.internal.monitoring.NodeMonitoredInstances;
 import io.gossipdiscovery.spring.internal.network.LoopbackWarning;
 import io.gossipdiscovery.spring.internal.node.ConfigMapping;
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.node.NodeSettings;
 import io.gossipdiscovery.spring.internal.node.StartupJoin;
 import io.gossipdiscovery.spring.internal.registration.Drain;
@@ -26,7 +27,6 @@ import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.internal.settings.LeftoverSwitch;
 import io.gossipdiscovery.spring.internal.settings.SettingsCheck;
 import io.gossipdiscovery.spring.internal.settings.TestIsolation;
-import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
 import io.gossipdiscovery.spring.registration.RegistrationCustomizer;
 import io.gossipdiscovery.spring.spi.MonitoredInstances;
@@ -65,6 +65,8 @@ import java.util.List;
  *
  * <p>The registration beans are {@code @Fallback} beans. If the application also uses another
  * registry, such as Eureka, injection by type prefers that registry.
+ *
+ * @since 0.1.0
  */
 @AutoConfiguration(
         before = {
@@ -91,7 +93,7 @@ public final class GossipDiscoveryAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
-    GossipConfig gossipConfig(
+    NodeConfig gossipConfig(
             GossipDiscoveryProperties properties,
             NodeSettings settings,
             Environment environment,
@@ -104,8 +106,8 @@ public final class GossipDiscoveryAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
-    GossipNode gossipNode(
-            GossipConfig config,
+    NodeLifecycle gossipNode(
+            NodeConfig config,
             NodeSettings settings,
             GossipDiscoveryProperties properties,
             ObjectProvider<NodeStarter> starters,
@@ -114,19 +116,19 @@ public final class GossipDiscoveryAutoConfiguration {
         LeftoverSwitch.DISCOVERY.check(environment, config.bind());
         List<SeedSource> moreSeeds = seeds.orderedStream().toList();
         NodeStarter starter = starters.getIfAvailable(() -> NodeStarter.SOCKETS);
-        return new GossipNode(
+        return new NodeLifecycle(
                 config,
                 properties.shutdown().grace(),
                 properties.join().waitingTime(),
                 first -> {
-                    GossipConfig next = settings.next(first);
+                    NodeConfig next = settings.next(first);
                     return starter.start(next, SeedLists.of(next.seeds(), moreSeeds));
                 });
     }
 
     @Bean
     @ConditionalOnMissingBean
-    StartupJoin gossipStartupJoin(GossipNode node, GossipDiscoveryProperties properties) {
+    StartupJoin gossipStartupJoin(NodeLifecycle node, GossipDiscoveryProperties properties) {
         return new StartupJoin(node, properties.join(), ConfigMapping.readySeeds(properties));
     }
 
@@ -137,14 +139,14 @@ public final class GossipDiscoveryAutoConfiguration {
             name = "spring.cloud.service-registry.enabled",
             havingValue = "true",
             matchIfMissing = true)
-    GossipServiceRegistry gossipServiceRegistry(GossipNode node) {
+    GossipServiceRegistry gossipServiceRegistry(NodeLifecycle node) {
         return new GossipServiceRegistry(node);
     }
 
     @Bean
     @ConditionalOnMissingBean
     Drain gossipDrain(
-            GossipNode node, GossipDiscoveryProperties properties, Environment environment) {
+            NodeLifecycle node, GossipDiscoveryProperties properties, Environment environment) {
         return new Drain(node, properties.shutdown().drain(), environment, null);
     }
 
@@ -153,7 +155,7 @@ public final class GossipDiscoveryAutoConfiguration {
     @ConditionalOnGossipRegistration
     OwnInstance gossipOwnInstance(
             ApplicationContext context,
-            GossipNode node,
+            NodeLifecycle node,
             ObjectProvider<RegistrationCustomizer> customizers) {
         return new OwnInstance(context, node, () -> customizers.orderedStream().toList());
     }
@@ -165,7 +167,7 @@ public final class GossipDiscoveryAutoConfiguration {
     GossipRegistration gossipRegistration(
             GossipDiscoveryProperties properties,
             OwnInstance own,
-            GossipNode node,
+            NodeLifecycle node,
             Environment environment) {
         LeftoverSwitch.REGISTRATION.check(environment, node.config().bind());
         LeftoverSwitch.HOLD.check(environment, node.config().bind());
@@ -198,7 +200,7 @@ public final class GossipDiscoveryAutoConfiguration {
     @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
     @ConditionalOnGossipRegistration
     Drain gossipChildDrain(
-            GossipNode node,
+            NodeLifecycle node,
             GossipDiscoveryProperties properties,
             Environment environment,
             GossipAutoServiceRegistration registration) {
@@ -235,7 +237,7 @@ public final class GossipDiscoveryAutoConfiguration {
             havingValue = "true",
             matchIfMissing = true)
     GossipDiscoveryClient gossipDiscoveryClient(
-            GossipNode node,
+            NodeLifecycle node,
             GossipDiscoveryProperties properties,
             ObjectProvider<InstanceFilter> filters) {
         return new GossipDiscoveryClient(
@@ -245,7 +247,7 @@ public final class GossipDiscoveryAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     ApplicationRouting gossipRouting(
-            GossipNode node,
+            NodeLifecycle node,
             GossipDiscoveryProperties properties,
             ObjectProvider<GossipDiscoveryClient> client,
             ObjectProvider<InstanceFilter> filters) {
@@ -260,14 +262,14 @@ public final class GossipDiscoveryAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
-    MonitoredInstances gossipMonitoredInstances(GossipNode node) {
+    MonitoredInstances gossipMonitoredInstances(NodeLifecycle node) {
         return new NodeMonitoredInstances(node);
     }
 
     @Bean
     @ConditionalOnMissingBean
     ChangePublisher gossipDiscoveryEvents(
-            GossipNode node, ApplicationEventPublisher publisher, ApplicationRouting routing) {
+            NodeLifecycle node, ApplicationEventPublisher publisher, ApplicationRouting routing) {
         return new ChangePublisher(node, publisher, routing.router());
     }
 

@@ -17,7 +17,11 @@ import org.springframework.context.annotation.Bean;
 
 import tools.jackson.databind.json.JsonMapper;
 
-/** Configures {@link GossipEvents} if Jackson is on the class path. */
+/**
+ * Configures {@link GossipEvents} if Jackson is on the class path.
+ *
+ * @since 0.1.0
+ */
 @AutoConfiguration(after = GossipDiscoveryAutoConfiguration.class)
 @ConditionalOnClass(JsonMapper.class)
 @ConditionalOnBean(GossipNode.class)

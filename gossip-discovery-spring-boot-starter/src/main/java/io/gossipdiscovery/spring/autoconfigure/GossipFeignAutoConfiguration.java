@@ -2,10 +2,10 @@ package io.gossipdiscovery.spring.autoconfigure;
 
 import feign.Capability;
 
+import io.gossipdiscovery.spring.internal.loadbalancer.ConnectRetry;
 import io.gossipdiscovery.spring.internal.loadbalancer.ConnectionCheck;
 import io.gossipdiscovery.spring.internal.loadbalancer.FeignFailoverHeader;
-import io.gossipdiscovery.spring.internal.loadbalancer.Resender;
-import io.gossipdiscovery.spring.internal.loadbalancer.ResendingFeignCapability;
+import io.gossipdiscovery.spring.internal.loadbalancer.RetryingFeignCapability;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -17,6 +17,8 @@ import org.springframework.context.annotation.Configuration;
 
 /**
  * Lets Feign clients retry on another instance if they cannot connect, and marks their failovers.
+ *
+ * @since 0.1.0
  */
 @AutoConfiguration(after = GossipLoadBalancerAutoConfiguration.class)
 @ConditionalOnClass(Capability.class)
@@ -33,9 +35,9 @@ public final class GossipFeignAutoConfiguration {
     }
 
     @Bean
-    @ConditionalOnBean(Resender.class)
+    @ConditionalOnBean(ConnectRetry.class)
     @ConditionalOnMissingBean
-    ResendingFeignCapability resendingFeignCapability(Resender resender) {
-        return new ResendingFeignCapability(resender);
+    RetryingFeignCapability retryingFeignCapability(ConnectRetry connectRetry) {
+        return new RetryingFeignCapability(connectRetry);
     }
 }

@@ -9,7 +9,11 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 
-/** Hides the keys of the cluster in the actuator. Applies also if the node is switched off. */
+/**
+ * Hides the keys of the cluster in the actuator. Applies also if the node is switched off.
+ *
+ * @since 0.1.0
+ */
 @AutoConfiguration
 @ConditionalOnClass(SanitizingFunction.class)
 public final class GossipKeySanitizerAutoConfiguration {

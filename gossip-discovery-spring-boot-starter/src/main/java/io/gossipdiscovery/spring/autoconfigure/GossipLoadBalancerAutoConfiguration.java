@@ -1,9 +1,9 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
+import io.gossipdiscovery.spring.internal.loadbalancer.ConnectRetry;
 import io.gossipdiscovery.spring.internal.loadbalancer.ConnectionCheck;
 import io.gossipdiscovery.spring.internal.loadbalancer.FailoverHeader;
-import io.gossipdiscovery.spring.internal.loadbalancer.Resender;
-import io.gossipdiscovery.spring.internal.loadbalancer.ResendingLoadBalancerClient;
+import io.gossipdiscovery.spring.internal.loadbalancer.RetryingLoadBalancerClient;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.spring.spi.CallSecurity;
 
@@ -24,6 +24,8 @@ import org.springframework.context.annotation.Bean;
 /**
  * Lets Spring Cloud LoadBalancer choose by what earlier calls have shown, and sends a safe request
  * to another instance if the client cannot connect.
+ *
+ * @since 0.1.0
  */
 @AutoConfiguration(
         after = {GossipDiscoveryAutoConfiguration.class, LoadBalancerAutoConfiguration.class},
@@ -38,11 +40,11 @@ public final class GossipLoadBalancerAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     @ConditionalOnProperty(
-            name = "gossip.discovery.load-balancer.resend",
+            name = "gossip.discovery.load-balancer.retry",
             havingValue = "true",
             matchIfMissing = true)
-    Resender resender() {
-        return new Resender();
+    ConnectRetry connectRetry() {
+        return new ConnectRetry();
     }
 
     @Bean
@@ -61,10 +63,10 @@ public final class GossipLoadBalancerAutoConfiguration {
 
     @Bean
     @ConditionalOnClass(name = "org.springframework.web.client.RestClient")
-    @ConditionalOnBean(Resender.class)
+    @ConditionalOnBean(ConnectRetry.class)
     @ConditionalOnMissingBean(LoadBalancerClient.class)
-    ResendingLoadBalancerClient resendingLoadBalancerClient(
-            LoadBalancerClientFactory loadBalancers, Resender resender) {
-        return new ResendingLoadBalancerClient(loadBalancers, resender);
+    RetryingLoadBalancerClient retryingLoadBalancerClient(
+            LoadBalancerClientFactory loadBalancers, ConnectRetry connectRetry) {
+        return new RetryingLoadBalancerClient(loadBalancers, connectRetry);
     }
 }

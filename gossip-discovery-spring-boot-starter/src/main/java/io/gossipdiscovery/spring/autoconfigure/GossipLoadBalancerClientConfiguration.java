@@ -5,11 +5,11 @@ import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.discovery.ServiceCaller;
 import io.gossipdiscovery.spring.internal.loadbalancer.CallLog;
 import io.gossipdiscovery.spring.internal.loadbalancer.CallReporter;
+import io.gossipdiscovery.spring.internal.loadbalancer.ConnectRetry;
 import io.gossipdiscovery.spring.internal.loadbalancer.ConnectionCheck;
 import io.gossipdiscovery.spring.internal.loadbalancer.InstanceLookup;
 import io.gossipdiscovery.spring.internal.loadbalancer.LoadBalancerDefaults;
 import io.gossipdiscovery.spring.internal.loadbalancer.LoadBalancerPostProcessor;
-import io.gossipdiscovery.spring.internal.loadbalancer.Resender;
 import io.gossipdiscovery.spring.internal.monitoring.CallRecorder;
 import io.gossipdiscovery.spring.internal.monitoring.CalledServices;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
@@ -42,6 +42,8 @@ import java.util.Objects;
 /**
  * Adds a caller to the context that Spring Cloud LoadBalancer creates for each called service,
  * together with the beans that give it the instances and tell it about the calls.
+ *
+ * @since 0.1.0
  */
 @Configuration(proxyBeanMethods = false)
 public final class GossipLoadBalancerClientConfiguration {
@@ -103,10 +105,14 @@ public final class GossipLoadBalancerClientConfiguration {
             GossipNode node,
             ServiceCaller caller,
             ConnectionCheck check,
-            ObjectProvider<Resender> resender,
+            ObjectProvider<ConnectRetry> connectRetry,
             LoadBalancerClientFactory loadBalancers) {
         return new CallReporter(
-                caller, check, new CallLog(node, caller), resender.getIfAvailable(), loadBalancers);
+                caller,
+                check,
+                new CallLog(node, caller),
+                connectRetry.getIfAvailable(),
+                loadBalancers);
     }
 
     @Bean

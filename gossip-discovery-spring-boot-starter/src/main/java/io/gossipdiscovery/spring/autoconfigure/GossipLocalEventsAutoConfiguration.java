@@ -11,7 +11,11 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 
-/** Lets an application that injects {@link GossipEvents} start while discovery is switched off. */
+/**
+ * Lets an application that injects {@link GossipEvents} start while discovery is switched off.
+ *
+ * @since 0.1.0
+ */
 @AutoConfiguration(after = GossipEventsAutoConfiguration.class)
 @ConditionalOnMissingBean({GossipNode.class, GossipEvents.class})
 public final class GossipLocalEventsAutoConfiguration {

@@ -10,7 +10,11 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
 
-/** Adds the meters of the node to Micrometer. */
+/**
+ * Adds the meters of the node to Micrometer.
+ *
+ * @since 0.1.0
+ */
 @AutoConfiguration(after = GossipDiscoveryAutoConfiguration.class)
 @ConditionalOnClass(MeterBinder.class)
 @ConditionalOnBean(GossipNode.class)

@@ -1,9 +1,9 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
+import io.gossipdiscovery.spring.internal.loadbalancer.ConnectRetry;
 import io.gossipdiscovery.spring.internal.loadbalancer.ConnectionCheck;
 import io.gossipdiscovery.spring.internal.loadbalancer.MvcGatewayFailoverHeader;
-import io.gossipdiscovery.spring.internal.loadbalancer.Resender;
-import io.gossipdiscovery.spring.internal.loadbalancer.ResendingMvcGateway;
+import io.gossipdiscovery.spring.internal.loadbalancer.RetryingMvcGateway;
 
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -18,6 +18,8 @@ import org.springframework.context.annotation.Primary;
 /**
  * Lets Spring Cloud Gateway on WebMVC send a safe request to another instance if it cannot connect,
  * and marks its failovers.
+ *
+ * @since 0.1.0
  */
 @AutoConfiguration(
         after = GossipLoadBalancerAutoConfiguration.class,
@@ -35,11 +37,11 @@ public final class GossipMvcGatewayAutoConfiguration {
 
     /** Does nothing if the application has its own {@link ProxyExchange}. */
     @Bean
-    @ConditionalOnBean(value = Resender.class, name = "restClientProxyExchange")
+    @ConditionalOnBean(value = ConnectRetry.class, name = "restClientProxyExchange")
     @ConditionalOnMissingBean
     @Primary
-    ResendingMvcGateway resendingMvcGateway(
+    RetryingMvcGateway retryingMvcGateway(
             @Qualifier("restClientProxyExchange") ProxyExchange sender) {
-        return new ResendingMvcGateway(sender);
+        return new RetryingMvcGateway(sender);
     }
 }

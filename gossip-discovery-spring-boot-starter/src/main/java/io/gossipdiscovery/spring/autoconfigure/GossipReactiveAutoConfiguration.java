@@ -2,14 +2,14 @@ package io.gossipdiscovery.spring.autoconfigure;
 
 import io.gossipdiscovery.spring.discovery.GossipReactiveDiscoveryClient;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
+import io.gossipdiscovery.spring.internal.loadbalancer.ConnectRetry;
 import io.gossipdiscovery.spring.internal.loadbalancer.ConnectionCheck;
 import io.gossipdiscovery.spring.internal.loadbalancer.FailoverHeader;
 import io.gossipdiscovery.spring.internal.loadbalancer.IncomingRequest;
 import io.gossipdiscovery.spring.internal.loadbalancer.MissingRouteFilter;
-import io.gossipdiscovery.spring.internal.loadbalancer.Resender;
-import io.gossipdiscovery.spring.internal.loadbalancer.ResendingWebClientFilter;
-import io.gossipdiscovery.spring.internal.loadbalancer.ResendingWebFluxGateway;
 import io.gossipdiscovery.spring.internal.loadbalancer.RetryingWebClientFilter;
+import io.gossipdiscovery.spring.internal.loadbalancer.RetryingWebFluxGateway;
+import io.gossipdiscovery.spring.internal.loadbalancer.SpringRetryWebClientFilter;
 import io.gossipdiscovery.spring.internal.loadbalancer.WebFluxGatewayFilter;
 import io.gossipdiscovery.spring.node.GossipNode;
 
@@ -34,7 +34,11 @@ import org.springframework.web.reactive.function.client.WebClient;
 
 import reactor.core.publisher.Flux;
 
-/** Configures the reactive discovery client, and the calls of WebClient and the WebFlux gateway. */
+/**
+ * Configures the reactive discovery client, and the calls of WebClient and the WebFlux gateway.
+ *
+ * @since 0.1.0
+ */
 @AutoConfiguration(
         after = {
             GossipLoadBalancerAutoConfiguration.class,
@@ -69,14 +73,14 @@ public final class GossipReactiveAutoConfiguration {
                 havingValue = "false",
                 matchIfMissing = true)
         @ConditionalOnMissingBean(LoadBalancedExchangeFilterFunction.class)
-        ResendingWebClientFilter resendingWebClientFilter(
+        RetryingWebClientFilter retryingWebClientFilter(
                 LoadBalancerClientFactory loadBalancers,
                 ObjectProvider<LoadBalancerClientRequestTransformer> transformers,
-                ObjectProvider<Resender> resender) {
-            return new ResendingWebClientFilter(
+                ObjectProvider<ConnectRetry> connectRetry) {
+            return new RetryingWebClientFilter(
                     loadBalancers,
                     transformers.orderedStream().toList(),
-                    resender.getIfAvailable());
+                    connectRetry.getIfAvailable());
         }
 
         @Bean
@@ -84,11 +88,11 @@ public final class GossipReactiveAutoConfiguration {
                 name = "spring.cloud.loadbalancer.retry.enabled",
                 havingValue = "true")
         @ConditionalOnMissingBean(LoadBalancedExchangeFilterFunction.class)
-        RetryingWebClientFilter retryingWebClientFilter(
+        SpringRetryWebClientFilter springRetryWebClientFilter(
                 LoadBalancerRetryPolicy.Factory policies,
                 LoadBalancerClientFactory loadBalancers,
                 ObjectProvider<LoadBalancerClientRequestTransformer> transformers) {
-            return new RetryingWebClientFilter(
+            return new SpringRetryWebClientFilter(
                     policies, loadBalancers, transformers.orderedStream().toList());
         }
 
@@ -127,9 +131,9 @@ public final class GossipReactiveAutoConfiguration {
         }
 
         @Bean
-        @ConditionalOnBean(Resender.class)
-        static ResendingWebFluxGateway resendingWebFluxGateway() {
-            return new ResendingWebFluxGateway();
+        @ConditionalOnBean(ConnectRetry.class)
+        static RetryingWebFluxGateway retryingWebFluxGateway() {
+            return new RetryingWebFluxGateway();
         }
     }
 }

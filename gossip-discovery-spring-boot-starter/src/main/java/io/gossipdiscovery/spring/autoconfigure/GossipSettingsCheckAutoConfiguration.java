@@ -13,6 +13,8 @@ import org.springframework.context.annotation.Bean;
 /**
  * Reports settings that do not exist or whose module is missing. Applies even if the node is
  * switched off, because the check of service names in certificates does too.
+ *
+ * @since 0.1.0
  */
 @AutoConfiguration
 public final class GossipSettingsCheckAutoConfiguration {

@@ -1,7 +1,8 @@
 package io.gossipdiscovery.spring.discovery;
 
+import io.gossipdiscovery.annotation.UnstableApi;
+import io.gossipdiscovery.internal.shared.Printable;
 import io.gossipdiscovery.routing.Router;
-import io.gossipdiscovery.spi.Printable;
 import io.gossipdiscovery.spring.internal.discovery.LazyCopy;
 import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
 import io.gossipdiscovery.spring.node.GossipNode;
@@ -25,8 +26,10 @@ import java.util.List;
  * <p>Thread-safe. Does no I/O, and takes no lock while nothing changes. If the network fails, it
  * returns the last known instances. Service names are not case-sensitive.
  *
- * <p>Works while the application starts, too. In the first seconds, a look-up {@linkplain
+ * <p>Works while the application starts, too. In the first seconds, a lookup {@linkplain
  * GossipNode#awaitCatalog waits} for the node to join, except on an event loop.
+ *
+ * @since 0.1.0
  */
 // Not final, because an aspect of the application may need a subclass as its proxy.
 public class GossipDiscoveryClient implements DiscoveryClient {
@@ -55,12 +58,13 @@ public class GossipDiscoveryClient implements DiscoveryClient {
     }
 
     /** Returns a router with the filters of this client, which knows nothing about calls. */
+    @UnstableApi
     public Router router() {
         return router;
     }
 
     /**
-     * Returns whether the look-up of a service, or of all if it is null, returns without waiting.
+     * Returns whether the lookup of a service, or of all if it is null, returns without waiting.
      */
     boolean isReady(@Nullable String service) {
         return node.isCatalogReady(service);

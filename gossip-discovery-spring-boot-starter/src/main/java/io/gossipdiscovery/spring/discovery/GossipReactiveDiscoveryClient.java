@@ -13,7 +13,11 @@ import reactor.core.scheduler.Schedulers;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Adapts a {@link GossipDiscoveryClient} to Spring Cloud's reactive API. */
+/**
+ * Adapts a {@link GossipDiscoveryClient} to Spring Cloud's reactive API.
+ *
+ * @since 0.1.0
+ */
 // Not final, because an aspect of the application may need a subclass as its proxy.
 public class GossipReactiveDiscoveryClient implements ReactiveDiscoveryClient {
     private final GossipDiscoveryClient client;

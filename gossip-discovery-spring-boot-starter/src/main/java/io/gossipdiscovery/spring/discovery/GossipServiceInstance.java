@@ -1,7 +1,8 @@
 package io.gossipdiscovery.spring.discovery;
 
+import io.gossipdiscovery.annotation.UnstableApi;
+import io.gossipdiscovery.internal.shared.node.ClientView;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.spi.node.ClientView;
 import io.gossipdiscovery.spring.internal.discovery.SpringMetadata;
 
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
  * <p>Thread-safe. As with other registries, the application may add entries to the metadata. They
  * stay in this object, and are not announced. Equality ignores them and the status, because load
  * balancers use instances as map keys.
+ *
+ * @since 0.1.0
  */
 public final class GossipServiceInstance implements ServiceInstance {
     /** Metadata key for the version of the application. */
@@ -30,7 +33,7 @@ public final class GossipServiceInstance implements ServiceInstance {
      * Metadata key for the other site in which an instance runs. The zone of such an instance ends
      * in the site, as in {@code a--us}. An {@link InstanceFilter} sees neither.
      */
-    public static final String SITE = ClientView.SITE;
+    @UnstableApi public static final String SITE = ClientView.SITE;
 
     private final Instance instance;
     private final String serviceId;
@@ -50,6 +53,7 @@ public final class GossipServiceInstance implements ServiceInstance {
      * another site}, the site is part of its service id for a name such as {@code orders--us}, and
      * part of its instance id for the plain name.
      */
+    @UnstableApi
     public static GossipServiceInstance of(String askedName, Instance instance) {
         return new GossipServiceInstance(instance, ClientView.of(askedName, instance));
     }

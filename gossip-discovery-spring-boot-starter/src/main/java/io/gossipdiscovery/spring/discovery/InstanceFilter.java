@@ -8,6 +8,8 @@ import org.springframework.cloud.client.ServiceInstance;
  *
  * <p>The result must depend on the instance only, because it is cached until an instance of the
  * service changes. It runs on the threads that look up instances, and must not block.
+ *
+ * @since 0.1.0
  */
 @FunctionalInterface
 public interface InstanceFilter {

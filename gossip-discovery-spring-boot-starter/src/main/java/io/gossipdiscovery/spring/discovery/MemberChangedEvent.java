@@ -10,5 +10,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param before previous state at the same address, or null if the node is new
  * @param after current state
+ * @since 0.1.0
  */
 public record MemberChangedEvent(@Nullable Member before, Member after) {}

@@ -12,6 +12,7 @@ import java.util.List;
  * @param service name of the service
  * @param before previous instances; empty if the service is new
  * @param after current instances; empty if callers can use none
+ * @since 0.1.0
  */
 public record ServiceInstancesChangedEvent(
         String service, List<ServiceInstance> before, List<ServiceInstance> after) {}

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.discovery;
 
+import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.catalog.Site;
 
 import org.jspecify.annotations.Nullable;
@@ -12,5 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param name name of the site
  * @param before previous state, or null if the site is new
  * @param after current state, or null if no link node reports the site any more
+ * @since 0.1.0
  */
+@UnstableApi
 public record SiteChangedEvent(String name, @Nullable Site before, @Nullable Site after) {}

@@ -23,6 +23,8 @@ import java.util.concurrent.CompletableFuture;
  * thread.
  *
  * <p>Thread-safe. Only this library implements this interface.
+ *
+ * @since 0.1.0
  */
 public interface GossipEvents {
     /**

@@ -14,6 +14,7 @@ import java.util.function.Function;
  * }</pre>
  *
  * @param answer must return quickly, because questions are answered one at a time
+ * @since 0.1.0
  */
 public record QuestionHandler<Q>(Class<Q> type, Function<Q, ?> answer) {
     /**

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.registration;
 
+import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.gossipdiscovery.spring.internal.discovery.SpringMetadata;
@@ -15,6 +16,8 @@ import java.util.function.UnaryOperator;
 /**
  * An instance that this application registers. Until its web server has started, the application
  * itself has the port of {@code server.port}, which is 0 for a random one. Thread-safe.
+ *
+ * @since 0.1.0
  */
 public final class GossipRegistration implements Registration {
     private volatile GossipServiceInstance current;
@@ -54,6 +57,7 @@ public final class GossipRegistration implements Registration {
      * Sets what runs after each change through {@link #getMetadata}, on the thread that has made
      * it. The registry calls this. Applications need not.
      */
+    @UnstableApi
     public void onMetadataChange(Runnable publisher) {
         this.publisher = publisher;
     }

@@ -9,6 +9,8 @@ import org.springframework.context.SmartLifecycle;
  *
  * <p>An auto-configuration that defines the bean must run before {@code
  * GossipDiscoveryAutoConfiguration}.
+ *
+ * @since 0.1.0
  */
 @FunctionalInterface
 public interface RegisteredServer extends RegistrationCustomizer {

@@ -5,6 +5,8 @@ import io.gossipdiscovery.model.Instance;
 /**
  * Changes the instance of this application before it is registered. Beans of this type run in
  * order, after the port of the web server is known.
+ *
+ * @since 0.1.0
  */
 @FunctionalInterface
 public interface RegistrationCustomizer {

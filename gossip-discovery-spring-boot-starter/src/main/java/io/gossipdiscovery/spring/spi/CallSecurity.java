@@ -1,5 +1,7 @@
 package io.gossipdiscovery.spring.spi;
 
+import io.gossipdiscovery.annotation.UnstableApi;
+
 import org.springframework.cloud.client.ServiceInstance;
 
 import javax.net.ssl.SSLContext;
@@ -9,7 +11,10 @@ import javax.net.ssl.SSLContext;
  * chooses only instances that announce TLS for the services that {@linkplain #requiresTls require
  * it}. Implementations are thread-safe and do not block. Only this library implements this
  * interface.
+ *
+ * @since 0.1.0
  */
+@UnstableApi
 public interface CallSecurity {
 
     /**

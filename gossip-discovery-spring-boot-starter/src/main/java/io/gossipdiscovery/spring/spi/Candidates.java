@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.spi;
 
+import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.routing.Candidate;
 
 import org.springframework.cloud.client.ServiceInstance;
@@ -11,7 +12,9 @@ import java.util.List;
  *
  * @param all the instances of all priorities
  * @param needed the number of instances below which standby instances stand in; at least 1
+ * @since 0.1.0
  */
+@UnstableApi
 public record Candidates(List<Candidate<ServiceInstance>> all, int needed) {
     /**
      * Copies the list.

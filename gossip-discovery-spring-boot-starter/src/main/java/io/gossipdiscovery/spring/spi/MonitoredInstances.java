@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.spi;
 
+import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.model.Instance;
 
 import java.util.List;
@@ -8,7 +9,10 @@ import java.util.List;
  * Lists the instances that a monitoring system should check. Unlike a discovery client, it includes
  * those that are unhealthy or have crashed. Thread-safe. Only this library implements this
  * interface.
+ *
+ * @since 0.1.0
  */
+@UnstableApi
 public interface MonitoredInstances {
 
     /** Returns the instances of this site, or none if the node is not running. Does no I/O. */

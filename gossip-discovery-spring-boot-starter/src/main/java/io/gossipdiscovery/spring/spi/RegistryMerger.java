@@ -1,5 +1,7 @@
 package io.gossipdiscovery.spring.spi;
 
+import io.gossipdiscovery.annotation.UnstableApi;
+
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 
@@ -13,7 +15,10 @@ import java.util.function.Supplier;
  * Merges the instances of another registry with those of gossip. An application that has another
  * registry's discovery client does not start without such a bean. Implementations are thread-safe.
  * Only this library implements this interface.
+ *
+ * @since 0.1.0
  */
+@UnstableApi
 public interface RegistryMerger {
     /**
      * The metadata key of the id that an instance has in both registries. Consul allows no dot in

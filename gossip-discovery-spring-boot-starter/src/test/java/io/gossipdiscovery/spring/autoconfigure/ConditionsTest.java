@@ -3,7 +3,7 @@ package io.gossipdiscovery.spring.autoconfigure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
 import io.gossipdiscovery.spring.discovery.GossipReactiveDiscoveryClient;
 import io.gossipdiscovery.spring.internal.actuator.GossipEndpoint;
@@ -14,11 +14,11 @@ import io.gossipdiscovery.spring.internal.actuator.KeySanitizer;
 import io.gossipdiscovery.spring.internal.discovery.ChangePublisher;
 import io.gossipdiscovery.spring.internal.events.LocalEvents;
 import io.gossipdiscovery.spring.internal.loadbalancer.ConnectionCheck;
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.registration.GossipAutoServiceRegistration;
 import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.internal.settings.SettingsCheck;
-import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
 import io.micrometer.core.instrument.binder.MeterBinder;
 
@@ -97,7 +97,7 @@ class ConditionsTest {
                 context ->
                         assertThat(context)
                                 .hasNotFailed()
-                                .hasSingleBean(GossipNode.class)
+                                .hasSingleBean(NodeLifecycle.class)
                                 .hasSingleBean(GossipDiscoveryClient.class)
                                 .hasSingleBean(GossipReactiveDiscoveryClient.class)
                                 .hasSingleBean(ChangePublisher.class)
@@ -178,7 +178,7 @@ class ConditionsTest {
                         context -> {
                             assertThat(context).hasNotFailed();
                             assertThat(beanTypes(context))
-                                    .contains("GossipNode")
+                                    .contains("NodeLifecycle")
                                     .doesNotContain(bean);
                         });
     }
@@ -191,7 +191,7 @@ class ConditionsTest {
                         context ->
                                 assertThat(context)
                                         .hasNotFailed()
-                                        .hasSingleBean(GossipNode.class)
+                                        .hasSingleBean(NodeLifecycle.class)
                                         .hasSingleBean(GossipServiceRegistry.class)
                                         .doesNotHaveBean(part));
     }
@@ -230,8 +230,8 @@ class ConditionsTest {
         web.withUserConfiguration(OwnBeans.class)
                 .run(
                         context -> {
-                            assertThat(context).hasNotFailed().hasSingleBean(GossipNode.class);
-                            assertThat(context.getBean(GossipNode.class).config().cluster())
+                            assertThat(context).hasNotFailed().hasSingleBean(NodeLifecycle.class);
+                            assertThat(context.getBean(NodeLifecycle.class).cluster())
                                     .isEqualTo("own");
                             assertThat(context.getBean(GossipDiscoveryClient.class).getOrder())
                                     .isEqualTo(42);
@@ -246,8 +246,8 @@ class ConditionsTest {
                                 .run(
                                         child -> {
                                             assertThat(child).hasNotFailed();
-                                            assertThat(child.getBean(GossipNode.class))
-                                                    .isSameAs(parent.getBean(GossipNode.class));
+                                            assertThat(child.getBean(NodeLifecycle.class))
+                                                    .isSameAs(parent.getBean(NodeLifecycle.class));
                                             assertThat(
                                                             child.getBeanFactory()
                                                                     .containsLocalBean(
@@ -278,17 +278,17 @@ class ConditionsTest {
     @Configuration(proxyBeanMethods = false)
     static class OwnBeans {
         @Bean
-        GossipConfig ownConfig() {
-            return GossipConfig.local().cluster("own");
+        NodeConfig ownConfig() {
+            return NodeConfig.local().cluster("own");
         }
 
         @Bean
-        GossipNode ownNode(GossipConfig config, GossipDiscoveryProperties properties) {
-            return new GossipNode(config, Duration.ofSeconds(1));
+        NodeLifecycle ownNode(NodeConfig config, GossipDiscoveryProperties properties) {
+            return new NodeLifecycle(config, Duration.ofSeconds(1));
         }
 
         @Bean
-        GossipDiscoveryClient ownClient(GossipNode node) {
+        GossipDiscoveryClient ownClient(NodeLifecycle node) {
             return new GossipDiscoveryClient(node, 42, List.of());
         }
     }

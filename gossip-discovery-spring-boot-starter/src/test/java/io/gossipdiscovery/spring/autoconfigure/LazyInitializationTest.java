@@ -30,11 +30,11 @@ class LazyInitializationTest {
                     "gossipEndpoint",
                     "gossipSettingsRefresh",
                     "gossipReactiveDiscoveryClient",
-                    "resendingFeignCapability",
+                    "retryingFeignCapability",
                     "gossipWebFluxGatewayFilter",
                     "gossipFeignFailoverHeader",
                     "gossipWebClientFailoverHeader",
-                    "resendingWebClientFilter");
+                    "retryingWebClientFilter");
 
     private final Applications applications = new Applications();
 

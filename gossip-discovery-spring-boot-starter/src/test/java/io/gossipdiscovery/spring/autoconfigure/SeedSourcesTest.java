@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.config.SeedSource;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.internal.actuator.GossipEndpoint;
@@ -46,7 +47,7 @@ class SeedSourcesTest {
                         "gossip.discovery.seeds=",
                         "management.endpoints.web.exposure.include=gossip");
         GossipNode two = node(context);
-        await().atMost(LIMIT).until(() -> two.discovery().diagnostics().seeds().size() == 2);
+        await().atMost(LIMIT).until(() -> NodeAccess.inspect(two.discovery()).seeds().size() == 2);
         assertThat(two.discovery().members()).hasSize(1);
 
         context.getBean(Known.class).addresses.add(one.discovery().self().address());

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.MemberStatus;
@@ -47,11 +48,11 @@ class ChangePublisherTest {
 
     @Test
     void anotherNodeJoinsAndLeaves() {
-        GossipConfig config =
-                GossipConfig.local()
-                        .cluster(single.node.config().cluster())
+        NodeConfig config =
+                NodeConfig.local()
+                        .cluster(single.node.cluster())
                         .seeds(single.node.discovery().self().address().toString());
-        try (GossipDiscovery other = GossipDiscovery.start(config)) {
+        try (GossipDiscovery other = NodeAccess.start(config)) {
             await().atMost(LIMIT).until(() -> members().size() == 1);
             await().atMost(LIMIT).until(() -> other.members().size() == 2);
             other.leave(LIMIT);

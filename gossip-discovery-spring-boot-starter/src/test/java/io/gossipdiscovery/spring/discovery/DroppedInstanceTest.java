@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.config.SecurityMode;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.config.SecurityMode;
+import io.gossipdiscovery.internal.shared.node.MemoryNetwork;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.spi.node.MemoryNetwork;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -70,9 +70,9 @@ class DroppedInstanceTest {
      */
     private static GossipDiscovery startAtMetadataAddress(ConfigurableApplicationContext caller) {
         GossipDiscovery seed = caller.getBean(GossipNode.class).discovery();
-        GossipConfig config =
-                GossipConfig.local()
-                        .cluster(seed.config().cluster())
+        NodeConfig config =
+                NodeConfig.local()
+                        .cluster(seed.cluster())
                         .bind(METADATA_ADDRESS, 7946)
                         .security(it -> it.withMode(SecurityMode.NONE));
         return caller.getBean(MemoryNetwork.class)

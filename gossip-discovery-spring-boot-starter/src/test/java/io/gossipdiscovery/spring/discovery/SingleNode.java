@@ -3,7 +3,7 @@ package io.gossipdiscovery.spring.discovery;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.spring.Settings;
 import io.gossipdiscovery.spring.internal.node.ConfigMapping;
-import io.gossipdiscovery.spring.node.GossipNode;
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 
 import org.awaitility.Awaitility;
 
@@ -16,8 +16,8 @@ import java.util.function.Predicate;
 public final class SingleNode implements AutoCloseable {
     public static final Duration LIMIT = Duration.ofSeconds(30);
 
-    public final GossipNode node =
-            new GossipNode(
+    public final NodeLifecycle node =
+            new NodeLifecycle(
                     ConfigMapping.toConfig(
                             Settings.of(
                                     "bind.port=0", "seeds=", "cluster=test-" + UUID.randomUUID())),

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.spring.Applications;
-import io.gossipdiscovery.spring.node.GossipNode;
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 
 import org.junit.jupiter.api.Test;
 import org.springframework.cloud.client.ServiceInstance;
@@ -64,7 +64,7 @@ class ThreeApplicationsTest {
             assertThat(calledPorts(all.get(0), 6)).isEqualTo(portsOf(all));
 
             // For other nodes this looks like a crash: the node does not leave.
-            all.get(2).getBean(GossipNode.class).close();
+            all.get(2).getBean(NodeLifecycle.class).close();
 
             awaitPorts(rest, rest);
             await().atMost(LIMIT)

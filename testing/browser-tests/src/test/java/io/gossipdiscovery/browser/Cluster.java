@@ -6,15 +6,16 @@ import static java.lang.Boolean.TRUE;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Site;
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.node.MemoryNetwork;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
+import io.gossipdiscovery.internal.shared.node.NodeStarter;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.SiteLink;
-import io.gossipdiscovery.spi.node.MemoryNetwork;
-import io.gossipdiscovery.spi.node.NodeStarter;
 import io.gossipdiscovery.spring.discovery.InstanceFilter;
 import io.gossipdiscovery.spring.node.GossipNode;
 
@@ -121,8 +122,8 @@ final class Cluster implements AutoCloseable {
     }
 
     private void start(Instance instance, int zone) {
-        GossipConfig config =
-                GossipConfig.lan()
+        NodeConfig config =
+                NodeConfig.lan()
                         .cluster(NAME)
                         .key(KEY)
                         .bind(instance.host(), 7946)
@@ -270,7 +271,7 @@ final class Cluster implements AutoCloseable {
                             .allMatch(
                                     it ->
                                             TRUE.equals(
-                                                    node.diagnostics()
+                                                    NodeAccess.inspect(node)
                                                             .explain(it.id().address())
                                                             .agreement()
                                                             .isSame()));

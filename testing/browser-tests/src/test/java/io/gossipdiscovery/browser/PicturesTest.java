@@ -102,7 +102,7 @@ class PicturesTest {
         cluster.need("orders-1", 6);
         for (String edge : List.of("edge-1", "edge-2")) {
             cluster.link(edge, "us", SiteLink.State.LINKED, "");
-            cluster.link(edge, "ap", SiteLink.State.SILENT, "ap uses another key");
+            cluster.link(edge, "ap", SiteLink.State.DISCONNECTED, "ap uses another key");
             cluster.imports(edge, "ledger", 3, new Instance.Remote("us", true, false, 0));
             cluster.imports(edge, "orders", 8, new Instance.Remote("us", false, true, 0));
             cluster.imports(edge, "orders", 4, new Instance.Remote("ap", false, true, 0));

@@ -23,7 +23,7 @@ class SitesOnThePageTest {
     }
 
     @Test
-    void thePageFollowsSpillOverFailOverAndASilentSite() {
+    void thePageFollowsSpillOverFailoverAndASilentSite() {
         cluster.start("edge", "1.0.0", 1, 1);
         cluster.start("orders", "2.4.0", 1, 3);
         cluster.need("orders-1", 3);
@@ -35,14 +35,14 @@ class SitesOnThePageTest {
         cluster.imports("edge-1", "ledger", 2042, new Instance.Remote("us", true, false, 0));
         browser.await(".sites", "2 services, 2,048 instances");
         browser.await(".sites", "round trip 82 ms. Link node: edge-1.Only one link node works.");
-        browser.await(".sites", "orders--us 6 instances for fail-over: all on standby.");
+        browser.await(".sites", "orders--us 6 instances for failover: all on standby.");
         browser.await("main:not(:has(#not-called))", "3 services are up. 5 instances can be");
         browser.await("header", "production in eu");
 
         cluster.link("edge-1", "us", State.LINKED, "us does not export stock");
         browser.await("h1", "Site us is not fully usable. Reason: us does not export stock.");
 
-        cluster.link("edge-1", "us", State.SILENT, MARKUP);
+        cluster.link("edge-1", "us", State.DISCONNECTED, MARKUP);
         browser.await("h1", "Site us is silent. Reason: " + MARKUP);
         browser.await(".sites .warning", MARKUP);
         browser.await(".sites", "all kept as a last resort, because the site is silent");

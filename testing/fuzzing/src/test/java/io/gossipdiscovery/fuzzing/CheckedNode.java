@@ -1,6 +1,6 @@
 package io.gossipdiscovery.fuzzing;
 
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.NodeMemory;
 import io.gossipdiscovery.internal.swim.Swim;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
@@ -48,8 +48,8 @@ final class CheckedNode implements Outbox, SwimListener {
     }
 
     /** Short times, so that a member can be suspected, declared dead and forgotten in one run. */
-    private static final GossipConfig CONFIG =
-            GossipConfig.local()
+    private static final NodeConfig CONFIG =
+            NodeConfig.local()
                     .suspicion(
                             it ->
                                     it.withMinimum(Duration.ofMillis(500))

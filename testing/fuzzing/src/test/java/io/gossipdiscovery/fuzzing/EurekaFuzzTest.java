@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.bridge.BridgeConfig;
 import io.gossipdiscovery.bridge.internal.access.Party;
+import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
 import io.gossipdiscovery.bridge.internal.eureka.Documents;
 import io.gossipdiscovery.bridge.internal.eureka.EurekaApi;
 import io.gossipdiscovery.bridge.internal.eureka.RegistrationReader;
@@ -17,7 +17,8 @@ import io.gossipdiscovery.bridge.internal.registry.EurekaField;
 import io.gossipdiscovery.bridge.internal.registry.EurekaRegistration;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.model.Instance;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http.DefaultHttpRequest;
@@ -55,7 +56,7 @@ class EurekaFuzzTest {
     private static final XMLInputFactory XML = XMLInputFactory.newDefaultFactory();
     private static final EmbeddedChannel CHANNEL = new EmbeddedChannel();
     private static final GossipDiscovery NODE =
-            GossipDiscovery.start(GossipConfig.local().bind("127.0.0.1", 0));
+            NodeAccess.start(NodeConfig.local().bind("127.0.0.1", 0));
 
     /** Has no port, so it is ready at once, and sends no probes. */
     private static final BridgeContext CONTEXT =

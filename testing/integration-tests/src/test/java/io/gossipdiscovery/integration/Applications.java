@@ -1,5 +1,6 @@
 package io.gossipdiscovery.integration;
 
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.springframework.boot.WebApplicationType;
@@ -76,7 +77,7 @@ final class Applications implements AutoCloseable {
     /** Stops an application without a leave message, as if its process had been killed. */
     static void kill(ConfigurableApplicationContext context) {
         ((WebServerApplicationContext) context).getWebServer().stop();
-        context.getBean(GossipNode.class).close();
+        context.getBean(NodeLifecycle.class).close();
     }
 
     /** Returns the port of the web server. */

@@ -141,7 +141,7 @@ class DevtoolsTest {
                         "--server.port=0",
                         "--eureka.client.enabled=false",
                         "--spring.cloud.gateway.server.webflux.enabled=false",
-                        "--gossip.discovery.cluster=" + watcher.config().cluster(),
+                        "--gossip.discovery.cluster=" + watcher.cluster(),
                         "--gossip.discovery.bind.port=0",
                         "--gossip.discovery.seeds=" + watcher.discovery().self().address())
                 .redirectErrorStream(true)

@@ -135,7 +135,7 @@ class FailoverByCallsTest {
                                         application.getBean(GossipNode.class).catalog(),
                                         SERVICE,
                                         System.nanoTime())
-                                .failOver())
+                                .failover())
                 .hasValueSatisfying(it -> assertThat(it.shares()).containsOnlyKeys("us"));
     }
 

@@ -153,7 +153,7 @@ class GatewaySignalsTest {
         assertThat(
                         gateway.getBean(ApplicationRouting.class)
                                 .route(node.catalog(), "uploads", System.nanoTime())
-                                .failOver())
+                                .failover())
                 .isEmpty();
     }
 

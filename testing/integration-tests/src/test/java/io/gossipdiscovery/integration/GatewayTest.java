@@ -78,7 +78,7 @@ class GatewayTest {
     }
 
     @Test
-    void aRouteStaysDuringAFailOver() throws Exception {
+    void aRouteStaysDuringAFailover() throws Exception {
         ConfigurableApplicationContext near = applications.start("orders", ShopApplication.class);
         try (Backend far = Backend.plain()) {
             HeldInstances link = gateway.getBean(GossipNode.class).discovery().held();

@@ -229,7 +229,7 @@ class OwnRulesTest {
         assertThat(
                         ours.getBean(ApplicationRouting.class)
                                 .route(node.catalog(), "frozen-list", System.nanoTime())
-                                .failOver())
+                                .failover())
                 .isEmpty();
     }
 

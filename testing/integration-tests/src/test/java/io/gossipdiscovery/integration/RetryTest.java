@@ -96,11 +96,11 @@ class RetryTest {
 
     @BeforeAll
     void start() {
-        String noResend = "gossip.discovery.load-balancer.resend=false";
+        String noRetry = "gossip.discovery.load-balancer.retry=false";
         // Of two calls, one must go to the faulty instance, also after it has failed many times.
         String inTurn = "gossip.discovery.load-balancer.choice=round-robin";
         resending = new Callers(inTurn);
-        control = new Callers(inTurn, noResend);
+        control = new Callers(inTurn, noRetry);
         retrying = new Callers(inTurn, "spring.cloud.loadbalancer.retry.enabled=true");
     }
 

@@ -88,7 +88,7 @@ class SitesBesideRegistryTest {
     }
 
     @Test
-    void callsFailOverIfTheOtherRegistryTakesOutTheLastInstance() {
+    void callsFailoverIfTheOtherRegistryTakesOutTheLastInstance() {
         node.held()
                 .announce(
                         new SiteLink(

@@ -3,8 +3,9 @@ package io.gossipdiscovery.network;
 import static java.util.concurrent.CompletableFuture.runAsync;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.network.Event.Kind;
 
@@ -85,8 +86,8 @@ final class Agent {
     }
 
     private void warm(int node) {
-        GossipConfig config = config(node).cluster("warm");
-        try (GossipDiscovery discovery = GossipDiscovery.start(config)) {
+        NodeConfig config = config(node).cluster("warm");
+        try (GossipDiscovery discovery = NodeAccess.start(config)) {
             discovery.register(instance(node, "warm"));
         }
         reporter(node).report(Kind.WARM, 0, 0);
@@ -115,8 +116,8 @@ final class Agent {
         running.report(Kind.STARTED);
     }
 
-    private GossipConfig config(int node) {
-        return GossipConfig.lan()
+    private NodeConfig config(int node) {
+        return NodeConfig.lan()
                 .cluster("network-tests")
                 .bind(Addresses.host(node), Addresses.PORT)
                 .key(KEY)

@@ -23,15 +23,26 @@ class ApiChecksTest {
     /** The bodies of the source files by name. */
     private static final Map<String, String> FIRST =
             Map.of(
-                    "Node", "public interface Node { public void start(); public void stop(); }",
-                    "Queue", "public interface Queue extends Node {}",
-                    "Report", "public record Report(int sent) {}",
-                    "Totals", "public record Totals(int sent, int lost) {}",
-                    "Address", "public record Address(int port) {}",
-                    "Filter", "@FunctionalInterface public interface Filter { public void a(); }",
-                    "Color", "public enum Color { /** Red. */ RED }",
-                    "internal/Engine", "public class Engine { public void run() {} }",
-                    "internal/deep/Part", "public class Part { public void run() {} }");
+                    "Node",
+                    "public interface Node { public void start(); public void stop(); }",
+                    "Queue",
+                    "public interface Queue extends Node { @UnstableApi public void peek(); }",
+                    "Report",
+                    "public record Report(int sent) {}",
+                    "Totals",
+                    "public record Totals(int sent, int lost) {}",
+                    "Instance",
+                    "public interface Instance { public record Key(int id) {} }",
+                    "Draft",
+                    "@UnstableApi public interface Draft { public void a(); @UnstableApi public enum Part {} }",
+                    "Filter",
+                    "@FunctionalInterface public interface Filter { public void a(); }",
+                    "Color",
+                    "public enum Color { /** Red. */ RED }",
+                    "internal/Engine",
+                    "public class Engine { public void run() {} }",
+                    "internal/deep/Part",
+                    "public class Part { public void run() {} }");
 
     private static Workspace workspace;
     private static Path module;
@@ -52,16 +63,27 @@ class ApiChecksTest {
     }
 
     @Test
-    void additionsAndInternalChangesPass() throws IOException {
+    void additionsAndChangesOfInternalOrUnstablePartsPass() throws IOException {
         Map<String, String> changes =
                 Map.of(
-                        "Node", FIRST.get("Node").replace("}", "public int pause(int seconds); }"),
-                        "Report", "public record Report(int sent, int lost) {}",
-                        "Filter", FIRST.get("Filter").replace("}", "public default void b() {} }"),
-                        "Color", FIRST.get("Color").replace("}", ", /** Blue. */ BLUE }"),
-                        "Added", "public interface Added {}",
-                        "internal/Engine", "public class Engine {}",
-                        "internal/deep/Part", "class Part {}");
+                        "Node",
+                        FIRST.get("Node").replace("}", "public int pause(int seconds); }"),
+                        "Report",
+                        "public record Report(int sent, int lost) {}",
+                        "Filter",
+                        FIRST.get("Filter").replace("}", "public default void b() {} }"),
+                        "Color",
+                        FIRST.get("Color").replace("}", ", /** Blue. */ BLUE }"),
+                        "Queue",
+                        "public interface Queue extends Node {}",
+                        "Draft",
+                        "@UnstableApi public interface Draft {}",
+                        "Added",
+                        "public interface Added {}",
+                        "internal/Engine",
+                        "public class Engine {}",
+                        "internal/deep/Part",
+                        "class Part {}");
 
         build("1.1.0", changes, "verify").assertSuccess();
 
@@ -76,7 +98,8 @@ class ApiChecksTest {
                 Map.of(
                         "Node", "public interface Node { public void start(); }",
                         "Totals", "public record Totals(int sent) {}",
-                        "Address", "public record Address(int port, int scope) {}",
+                        "Instance",
+                                "public interface Instance { public record Key(int id, int scope) {} }",
                         "Filter", "public interface Filter { public void a(); public void b(); }",
                         "Color", "public enum Color { /** Blue. */ BLUE }");
 
@@ -84,7 +107,7 @@ class ApiChecksTest {
                 .contains(
                         "Node.stop():METHOD_REMOVED",
                         "Totals.lost():METHOD_REMOVED",
-                        "Address(int):CONSTRUCTOR_REMOVED",
+                        "Key(int):CONSTRUCTOR_REMOVED",
                         "Filter.b():METHOD_ADDED_TO_INTERFACE",
                         "Color.RED:FIELD_REMOVED");
     }
@@ -125,6 +148,7 @@ class ApiChecksTest {
             assertThat(files.filter(it -> workspace.sources.relativize(it).toString().matches(api)))
                     .map(file -> Files.readString(file).replaceAll("\\s*\n +\\* ", " "))
                     .filteredOn(code -> code.contains("public interface "))
+                    .filteredOn(code -> !code.contains("\n@UnstableApi"))
                     .isNotEmpty()
                     .allSatisfy(
                             code ->
@@ -139,13 +163,18 @@ class ApiChecksTest {
             throws IOException {
         Workspace.delete(module);
         Workspace.write(module.resolve("pom.xml"), pom(version));
+        String annotation = "src/main/java/io/gossipdiscovery/annotation/UnstableApi.java";
+        Workspace.write(
+                module.resolve(annotation),
+                Files.readString(
+                        Workspace.ROOT.resolve("gossip-discovery-core").resolve(annotation)));
         Map<String, String> files = new HashMap<>(FIRST);
         files.putAll(changes);
         for (Map.Entry<String, String> file : files.entrySet()) {
             Path path = Path.of(PACKAGE.replace('.', '/'), file.getKey() + ".java");
             Workspace.write(
                     module.resolve("src/main/java").resolve(path),
-                    "package %s;\n%s\n"
+                    "package %s;\nimport io.gossipdiscovery.annotation.UnstableApi;\n%s\n"
                             .formatted(
                                     path.getParent().toString().replace('/', '.'),
                                     withComments(file.getValue())));

@@ -8,6 +8,7 @@ import static io.gossipdiscovery.registries.Servers.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.AfterAll;
@@ -107,7 +108,7 @@ abstract class Rollouts {
         String[] settings = {
             LONG_CACHE,
             "spring.cloud.discovery.reactive.enabled=" + isReactive,
-            "gossip.discovery.load-balancer.resend=false"
+            "gossip.discovery.load-balancer.retry=false"
         };
         ConfigurableApplicationContext before = caller(old, settings);
         ConfigurableApplicationContext after = caller(both, settings);
@@ -118,7 +119,7 @@ abstract class Rollouts {
 
         stops.close();
         ((WebServerApplicationContext) crashes).getWebServer().stop();
-        crashes.getBean(GossipNode.class).close();
+        crashes.getBean(NodeLifecycle.class).close();
         await().atMost(LIMIT)
                 .until(() -> after.getBean(GossipNode.class).catalog().all(service).isEmpty());
 

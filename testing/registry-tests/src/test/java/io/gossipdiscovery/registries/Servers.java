@@ -4,7 +4,8 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -109,7 +110,7 @@ final class Servers implements AutoCloseable {
 
     private GossipDiscovery seed() {
         if (seed == null) {
-            seed = GossipDiscovery.start(GossipConfig.local().cluster(cluster));
+            seed = NodeAccess.start(NodeConfig.local().cluster(cluster));
         }
         return seed;
     }

@@ -1,8 +1,8 @@
 package io.gossipdiscovery.sim;
 
-import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.internal.encryption.KeyRing;
 import io.gossipdiscovery.internal.encryption.PacketCipher;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.message.InvalidPacketException;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
@@ -32,7 +32,7 @@ final class EncryptedSwim implements Protocol.Factory {
     @Override
     public Protocol create(
             NodeId self,
-            GossipConfig config,
+            NodeConfig config,
             RandomGenerator random,
             Outbox outbox,
             SwimListener listener) {

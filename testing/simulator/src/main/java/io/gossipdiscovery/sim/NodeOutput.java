@@ -3,6 +3,7 @@ package io.gossipdiscovery.sim;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.catalog.PortChecks;
+import io.gossipdiscovery.internal.shared.TcpProbe;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Rejection;
 import io.gossipdiscovery.internal.swim.message.Rumor;
@@ -20,7 +21,6 @@ import io.gossipdiscovery.model.Visibility;
 import io.gossipdiscovery.sim.history.ProcessEvents;
 import io.gossipdiscovery.sim.history.ProcessQuestions;
 import io.gossipdiscovery.sim.runtime.SimAddresses;
-import io.gossipdiscovery.spi.TcpProbe;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.sim;
 
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.runtime.Outbox;
@@ -31,7 +31,7 @@ public interface Protocol {
     interface Factory {
         Protocol create(
                 NodeId self,
-                GossipConfig config,
+                NodeConfig config,
                 RandomGenerator random,
                 Outbox outbox,
                 SwimListener listener);

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.sim;
 
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
@@ -58,7 +58,7 @@ public final class SimNode implements Host {
 
     private final SimWorld world;
     private final int index;
-    private final GossipConfig config;
+    private final NodeConfig config;
     private final SplittableRandom random;
     private final ArrayDeque<SimPacket> inbox = new ArrayDeque<>();
     private final List<Lifeline> brokenLifelines = new ArrayList<>();
@@ -82,7 +82,7 @@ public final class SimNode implements Host {
     private long lastWakeUpNanos = NEVER;
     private int wakeUps;
 
-    SimNode(SimWorld world, int index, GossipConfig config, SplittableRandom random) {
+    SimNode(SimWorld world, int index, NodeConfig config, SplittableRandom random) {
         this.world = world;
         this.index = index;
         this.config = config;
@@ -97,7 +97,7 @@ public final class SimNode implements Host {
         return SimAddresses.of(index);
     }
 
-    public GossipConfig config() {
+    public NodeConfig config() {
         return config;
     }
 

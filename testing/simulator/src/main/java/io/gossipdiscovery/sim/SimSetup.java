@@ -1,6 +1,6 @@
 package io.gossipdiscovery.sim;
 
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.sim.network.LinkQuality;
@@ -22,7 +22,7 @@ public final class SimSetup {
     private final int nodes;
     private long seed = 1;
     private String scenario = "unnamed";
-    private IntFunction<GossipConfig> config;
+    private IntFunction<NodeConfig> config;
     private IntFunction<int[]> seeds = node -> new int[] {0};
     private IntFunction<List<Instance>> instances = SimSetup::oneInstance;
     private LinkQuality quality = LinkQuality.calm();
@@ -36,7 +36,7 @@ public final class SimSetup {
                     "A simulation has 1 to " + SimAddresses.MAX_NODES + " nodes, not " + nodes);
         }
         this.nodes = nodes;
-        GossipConfig lan = GossipConfig.lan();
+        NodeConfig lan = NodeConfig.lan();
         this.config = node -> lan;
     }
 
@@ -52,13 +52,13 @@ public final class SimSetup {
         return this;
     }
 
-    /** Sets one configuration for all nodes. Default {@link GossipConfig#lan}. */
-    public SimSetup config(GossipConfig config) {
+    /** Sets one configuration for all nodes. Default {@link NodeConfig#lan}. */
+    public SimSetup config(NodeConfig config) {
         return config(node -> config);
     }
 
     /** Sets the configuration of each node. Nodes of two clusters can share a network. */
-    public SimSetup config(IntFunction<GossipConfig> config) {
+    public SimSetup config(IntFunction<NodeConfig> config) {
         this.config = config;
         return this;
     }
@@ -126,7 +126,7 @@ public final class SimSetup {
         return scenario;
     }
 
-    GossipConfig configOf(int node) {
+    NodeConfig configOf(int node) {
         return config.apply(node);
     }
 

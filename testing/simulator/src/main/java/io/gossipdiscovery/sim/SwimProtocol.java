@@ -1,6 +1,6 @@
 package io.gossipdiscovery.sim;
 
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.Swim;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
@@ -33,7 +33,7 @@ public class SwimProtocol implements Protocol {
 
     public SwimProtocol(
             NodeId self,
-            GossipConfig config,
+            NodeConfig config,
             RandomGenerator random,
             Outbox outbox,
             SwimListener... listeners) {
@@ -43,7 +43,7 @@ public class SwimProtocol implements Protocol {
     /** Creates a node of an invented release, which speaks these wire versions. */
     public SwimProtocol(
             NodeId self,
-            GossipConfig config,
+            NodeConfig config,
             WireVersions versions,
             RandomGenerator random,
             Outbox outbox,

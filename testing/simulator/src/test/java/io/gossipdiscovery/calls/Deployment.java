@@ -122,7 +122,7 @@ record Deployment(long seed, Layout layout, Clients clients, Trouble trouble) {
     }
 
     /** Returns whether no instance is missing, and none does anything worse than a 4xx. */
-    boolean givesNoReasonToFailOver() {
+    boolean givesNoReasonToFailover() {
         return trouble.departed == 0
                 && (trouble.victims == Victims.NOBODY || trouble.symptom.is4xx());
     }

@@ -45,7 +45,7 @@ class GeneratedDeploymentsTest {
 
     @Test
     void noCallLeavesASiteThatIsHealthyOrOnlyAnswersWith4xx() {
-        Results<Deployment> calm = results.where(Deployment::givesNoReasonToFailOver);
+        Results<Deployment> calm = results.where(Deployment::givesNoReasonToFailover);
 
         assertThat(calm.describe(it -> it.ours().crossSiteAttempts > 0)).isEmpty();
     }

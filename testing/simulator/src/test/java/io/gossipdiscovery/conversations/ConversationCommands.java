@@ -1,11 +1,11 @@
 package io.gossipdiscovery.conversations;
 
-import static io.gossipdiscovery.model.FailureEvidence.NO_REPLY;
+import static io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence.NO_REPLY;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.config.ProbeConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.config.ProbeConfig;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.MetadataCodec;
 import io.gossipdiscovery.internal.swim.message.PacketWriter;
@@ -97,10 +97,10 @@ final class ConversationCommands {
                         .skip(1)
                         .map(word -> word.split("="))
                         .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
-        ProbeConfig lan = GossipConfig.lan().probe();
+        ProbeConfig lan = NodeConfig.lan().probe();
         Duration period = duration(options.getOrDefault("interval", "1s"));
         ProbeConfig probe =
-                GossipConfig.lan()
+                NodeConfig.lan()
                         .probe()
                         .withInterval(period)
                         .withLifelines(Integer.parseInt(options.getOrDefault("lifelines", "0")));
@@ -110,7 +110,7 @@ final class ConversationCommands {
                 SimCluster.of(nodes)
                         .seed(Long.parseLong(options.get("seed")))
                         .scenario("conversation")
-                        .config(GossipConfig.lan().probe(probe))
+                        .config(NodeConfig.lan().probe(probe))
                         .quality(LinkQuality.calm().withDelay(delay, delay))
                         .traceListener(transcript)
                         .build();

@@ -2,7 +2,7 @@ package io.gossipdiscovery.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.scenarios.Scenario;
 import io.gossipdiscovery.sim.SimCluster;
@@ -15,12 +15,12 @@ class CrashTest {
     @RandomSeeds(5)
     void aCrashedNodeIsDeclaredDeadAndNoOther(long seed) {
         for (int nodes : new int[] {3, 30}) {
-            crashOne(nodes, seed, GossipConfig.lan());
-            crashOne(nodes, seed, GossipConfig.local());
+            crashOne(nodes, seed, NodeConfig.lan());
+            crashOne(nodes, seed, NodeConfig.local());
         }
     }
 
-    private static void crashOne(int nodes, long seed, GossipConfig config) {
+    private static void crashOne(int nodes, long seed, NodeConfig config) {
         SimCluster cluster =
                 Scenario.formed(
                         SimCluster.of(nodes)

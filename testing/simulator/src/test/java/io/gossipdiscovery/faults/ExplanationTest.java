@@ -2,15 +2,15 @@ package io.gossipdiscovery.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.diagnostics.Explanation;
-import io.gossipdiscovery.diagnostics.Explanation.Step;
-import io.gossipdiscovery.diagnostics.HistoryEntry;
-import io.gossipdiscovery.diagnostics.HistoryEntry.Kind;
 import io.gossipdiscovery.internal.history.History;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.diagnostics.Explanation;
+import io.gossipdiscovery.internal.shared.diagnostics.Explanation.Step;
+import io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence;
+import io.gossipdiscovery.internal.shared.diagnostics.HistoryEntry;
+import io.gossipdiscovery.internal.shared.diagnostics.HistoryEntry.Kind;
 import io.gossipdiscovery.internal.swim.runtime.Outbox;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
-import io.gossipdiscovery.model.FailureEvidence;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.scenarios.Scenario;
@@ -147,7 +147,7 @@ class ExplanationTest {
     private void runUntil(SimCluster cluster, MemberStatus status) {
         cluster.runUntil(
                 () -> cluster.node(0).status(MEMBER).orElseThrow() == status,
-                Scenario.detectionBound(GossipConfig.lan(), cluster.size()));
+                Scenario.detectionBound(NodeConfig.lan(), cluster.size()));
     }
 
     private void assertDied(FailureEvidence evidence) {
@@ -180,7 +180,7 @@ class ExplanationTest {
         @Override
         public Protocol create(
                 NodeId self,
-                GossipConfig config,
+                NodeConfig config,
                 RandomGenerator random,
                 Outbox outbox,
                 SwimListener listener) {

@@ -2,7 +2,7 @@ package io.gossipdiscovery.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.scenarios.Scenario;
@@ -62,8 +62,8 @@ class KillTest {
 
     @RandomSeeds(5)
     void withoutLifelinesAFrozenProcessThatIsKilledIsNoticedAfterTheFrozenTimeout(long seed) {
-        GossipConfig lan = GossipConfig.lan();
-        GossipConfig config = lan.probe(lan.probe().withLifelines(0));
+        NodeConfig lan = NodeConfig.lan();
+        NodeConfig config = lan.probe(lan.probe().withLifelines(0));
         SimCluster cluster =
                 Scenario.formed(
                         SimCluster.of(30)

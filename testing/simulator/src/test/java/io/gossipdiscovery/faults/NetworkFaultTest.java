@@ -4,7 +4,7 @@ import static io.gossipdiscovery.scenarios.Scenario.range;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.scenarios.Scenario;
@@ -194,8 +194,8 @@ class NetworkFaultTest {
     }
 
     private static SimCluster fourNodes(long seed) {
-        GossipConfig config =
-                GossipConfig.local()
+        NodeConfig config =
+                NodeConfig.local()
                         .suspicion(
                                 it ->
                                         it.withMinimum(Duration.ofMillis(500))

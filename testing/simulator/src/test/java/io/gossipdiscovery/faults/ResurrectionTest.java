@@ -1,7 +1,7 @@
 package io.gossipdiscovery.faults;
 
-import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.config.SyncConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.config.SyncConfig;
 import io.gossipdiscovery.scenarios.Scenario;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.SimNode;
@@ -80,8 +80,8 @@ class ResurrectionTest {
     }
 
     /** As by default, a member is dead long before it is forgotten. */
-    private static GossipConfig config() {
-        GossipConfig lan = GossipConfig.lan();
+    private static NodeConfig config() {
+        NodeConfig lan = NodeConfig.lan();
         SyncConfig sync = lan.sync();
         Duration timeout = Duration.ofSeconds(3);
         return lan.suspicion(

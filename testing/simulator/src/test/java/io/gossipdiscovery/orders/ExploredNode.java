@@ -1,6 +1,6 @@
 package io.gossipdiscovery.orders;
 
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.Swim;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
@@ -79,7 +79,7 @@ final class ExploredNode implements Outbox, SwimListener {
         return known.get(address(other));
     }
 
-    void start(GossipConfig config, long generation, List<Instance> instances) {
+    void start(NodeConfig config, long generation, List<Instance> instances) {
         known.clear();
         isLeaving = false;
         isLeaveCompleted = false;

@@ -1,8 +1,8 @@
 package io.gossipdiscovery.orders;
 
-import static io.gossipdiscovery.model.FailureEvidence.NO_REPLY;
+import static io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence.NO_REPLY;
 
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.PacketWriter;
 import io.gossipdiscovery.internal.swim.message.Rumor;
@@ -36,7 +36,7 @@ final class ThreeNodes {
     private static final long START_NANOS = 1_000_000_000L;
     private static final long FORMATION_NANOS = 1_500_000_000L;
 
-    private final GossipConfig config;
+    private final NodeConfig config;
     private final ExploredNode[] nodes = new ExploredNode[SIZE];
     private final List<PendingPacket> packets = new ArrayList<>();
     private long now = START_NANOS;
@@ -44,7 +44,7 @@ final class ThreeNodes {
     private int choices;
 
     ThreeNodes() {
-        GossipConfig lan = GossipConfig.lan();
+        NodeConfig lan = NodeConfig.lan();
         config = lan.probe(lan.probe().withLifelines(0));
         for (int i = 0; i < SIZE; i++) {
             nodes[i] = new ExploredNode(this, i);

@@ -2,7 +2,7 @@ package io.gossipdiscovery.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.SimSetup;
@@ -85,7 +85,7 @@ class ByteLimitTest {
     }
 
     private static SimSetup setup(int nodes, int bytesPerSecond, long seed, String scenario) {
-        GossipConfig lan = GossipConfig.lan();
+        NodeConfig lan = NodeConfig.lan();
         return SimCluster.of(nodes)
                 .seed(seed)
                 .scenario(scenario)

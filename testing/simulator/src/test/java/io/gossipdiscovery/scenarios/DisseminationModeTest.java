@@ -3,7 +3,7 @@ package io.gossipdiscovery.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.config.DisseminationMode;
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.network.LinkQuality;
@@ -76,7 +76,7 @@ class DisseminationModeTest {
     }
 
     private static SimCluster formed(DisseminationMode mode, long seed) {
-        GossipConfig lan = GossipConfig.lan();
+        NodeConfig lan = NodeConfig.lan();
         return Scenario.formed(
                 SimCluster.of(NODES)
                         .seed(seed)

@@ -4,8 +4,8 @@ import static io.gossipdiscovery.scenarios.Scenario.range;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.config.ProbeConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.config.ProbeConfig;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
 
@@ -53,7 +53,7 @@ class FormationTest {
         cluster.startAll();
         cluster.runUntil(cluster::converged, Duration.ofSeconds(3));
         cluster.crash(7);
-        cluster.runUntil(cluster::converged, Scenario.detectionBound(GossipConfig.lan(), 50));
+        cluster.runUntil(cluster::converged, Scenario.detectionBound(NodeConfig.lan(), 50));
         Scenario.assertNoOtherDetected(cluster, 7);
     }
 
@@ -155,8 +155,8 @@ class FormationTest {
 
     @RandomSeeds(3)
     void clustersWithDifferentNamesDoNotMerge(long seed) {
-        GossipConfig blue = GossipConfig.lan().cluster("blue");
-        GossipConfig green = GossipConfig.lan().cluster("green");
+        NodeConfig blue = NodeConfig.lan().cluster("blue");
+        NodeConfig green = NodeConfig.lan().cluster("green");
         SimCluster cluster =
                 SimCluster.of(10)
                         .seed(seed)
@@ -174,13 +174,13 @@ class FormationTest {
 
     @RandomSeeds(3)
     void nodesCanHaveDifferentIntervalsAndTimeouts(long seed) {
-        GossipConfig quick = GossipConfig.local();
+        NodeConfig quick = NodeConfig.local();
         ProbeConfig probe =
-                GossipConfig.lan()
+                NodeConfig.lan()
                         .probe()
                         .withInterval(Duration.ofSeconds(3))
                         .withTimeout(Duration.ofMillis(500));
-        GossipConfig slow = GossipConfig.lan().probe(probe);
+        NodeConfig slow = NodeConfig.lan().probe(probe);
         SimCluster cluster =
                 Scenario.formed(
                         SimCluster.of(12)

@@ -2,7 +2,7 @@ package io.gossipdiscovery.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.sim.SimCluster;
 
@@ -15,7 +15,7 @@ import java.util.List;
 
 /** What the SWIM paper says about large clusters and averages. The seeds are fixed. */
 class PaperFiguresTest {
-    private static final GossipConfig LAN = GossipConfig.lan();
+    private static final NodeConfig LAN = NodeConfig.lan();
 
     @Test
     @DisplayName("SWIM 3.1: a crash is first detected after at most e/(e-1) intervals on average")

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.config.SuspicionConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.config.SuspicionConfig;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.sim.SimCluster;
@@ -57,7 +57,7 @@ public final class Scenario {
      * Returns how long it takes at most until all nodes see a crashed one as DEAD, if no packets
      * are lost: one node probes it, then the longest suspicion timeout passes.
      */
-    public static Duration detectionBound(GossipConfig config, int nodes) {
+    public static Duration detectionBound(NodeConfig config, int nodes) {
         SuspicionConfig suspicion = config.suspicion();
         return config.probe()
                 .interval()

@@ -4,8 +4,8 @@ import static io.gossipdiscovery.scenarios.Scenario.range;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.config.ProbeConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.config.ProbeConfig;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.network.Traffic;
@@ -33,7 +33,7 @@ class SyncTest {
         int nodes = 300;
         // With slow probes, nobody suspects the deaf node. Its refutation would count as traffic.
         ProbeConfig slow =
-                GossipConfig.lan()
+                NodeConfig.lan()
                         .probe()
                         .withInterval(Duration.ofSeconds(3))
                         .withTimeout(Duration.ofSeconds(1));
@@ -43,7 +43,7 @@ class SyncTest {
                                 .seed(seed)
                                 .scenario("one difference")
                                 .seeds(0, 1, 2)
-                                .config(GossipConfig.lan().probe(slow)));
+                                .config(NodeConfig.lan().probe(slow)));
         cluster.runFor(Duration.ofSeconds(10)); // until the new nodes stop pinging their seed
 
         missAnUpdate(cluster, 7, 3);

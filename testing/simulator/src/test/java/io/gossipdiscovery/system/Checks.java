@@ -3,13 +3,13 @@ package io.gossipdiscovery.system;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.diagnostics.Problem;
+import io.gossipdiscovery.internal.shared.TcpProbe.Result;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
 import io.gossipdiscovery.routing.Route;
-import io.gossipdiscovery.spi.TcpProbe.Result;
 import io.gossipdiscovery.system.Faults.Scope;
 
 import org.jspecify.annotations.Nullable;
@@ -177,7 +177,7 @@ final class Checks {
     /** An instance has the capacity to take over the calls of one sibling, but not more. */
     private void checkLoad(SimCaller caller, Route route, Observed seen) {
         if (!hasControl
-                || route.failOver().isPresent()
+                || route.failover().isPresent()
                 || 2 * route.entries().size() >= seen.control.size()) {
             seen.sharedAt = world.now();
         } else if (hasPassed(OVERLOAD, seen.sharedAt)) {
@@ -238,7 +238,7 @@ final class Checks {
                                 it ->
                                         Stream.of(
                                                 catalog.all(it),
-                                                catalog.lost(it),
+                                                catalog.dead(it),
                                                 catalog.remote(it)))
                         .flatMap(List::stream)
                         .map(it -> world.program(it.instance().host()))

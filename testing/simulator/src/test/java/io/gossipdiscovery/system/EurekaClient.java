@@ -3,7 +3,7 @@ package io.gossipdiscovery.system;
 import io.gossipdiscovery.bridge.internal.registry.EurekaField;
 import io.gossipdiscovery.bridge.internal.registry.EurekaRegistration;
 import io.gossipdiscovery.bridge.internal.registry.Lease;
-import io.gossipdiscovery.spi.TcpProbe.Result;
+import io.gossipdiscovery.internal.shared.TcpProbe.Result;
 
 import org.jspecify.annotations.Nullable;
 

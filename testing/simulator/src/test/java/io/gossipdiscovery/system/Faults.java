@@ -1,8 +1,8 @@
 package io.gossipdiscovery.system;
 
+import io.gossipdiscovery.internal.shared.TcpProbe.Result;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.sim.network.SimNetwork;
-import io.gossipdiscovery.spi.TcpProbe.Result;
 
 import java.time.Duration;
 import java.util.ArrayList;

@@ -7,6 +7,7 @@ import io.gossipdiscovery.catalog.HeldInstances;
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.catalog.Claims;
 import io.gossipdiscovery.internal.catalog.PortChecks;
+import io.gossipdiscovery.internal.shared.TcpProbe.Result;
 import io.gossipdiscovery.internal.swim.message.MetadataCodec;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.HeldInstance;
@@ -18,7 +19,6 @@ import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.sim.SimNode;
-import io.gossipdiscovery.spi.TcpProbe.Result;
 
 import java.time.Duration;
 import java.time.Instant;

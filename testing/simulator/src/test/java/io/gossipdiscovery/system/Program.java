@@ -1,7 +1,7 @@
 package io.gossipdiscovery.system;
 
+import io.gossipdiscovery.internal.shared.TcpProbe.Result;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.spi.TcpProbe.Result;
 
 import org.jspecify.annotations.Nullable;
 

@@ -4,10 +4,10 @@ import io.gossipdiscovery.bridge.internal.access.ServicePatterns;
 import io.gossipdiscovery.bridge.internal.registry.ClientPortMonitor;
 import io.gossipdiscovery.bridge.internal.registry.Registry;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
+import io.gossipdiscovery.internal.shared.TcpProbe;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.routing.Router;
-import io.gossipdiscovery.spi.TcpProbe;
 
 import java.time.Duration;
 import java.util.List;

@@ -2,7 +2,9 @@ package io.gossipdiscovery.system;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.diagnostics.Problem;
-import io.gossipdiscovery.diagnostics.ProblemTracker;
+import io.gossipdiscovery.internal.shared.TcpProbe;
+import io.gossipdiscovery.internal.shared.TcpProbe.Result;
+import io.gossipdiscovery.internal.shared.diagnostics.ProblemTracker;
 import io.gossipdiscovery.routing.Call;
 import io.gossipdiscovery.routing.Caller;
 import io.gossipdiscovery.routing.ConnectionFailure;
@@ -10,8 +12,6 @@ import io.gossipdiscovery.routing.Outcome;
 import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.routing.Router;
 import io.gossipdiscovery.routing.Target;
-import io.gossipdiscovery.spi.TcpProbe;
-import io.gossipdiscovery.spi.TcpProbe.Result;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

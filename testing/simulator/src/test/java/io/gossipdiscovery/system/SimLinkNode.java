@@ -11,9 +11,9 @@ import io.gossipdiscovery.bridge.internal.link.LinkNetwork;
 import io.gossipdiscovery.bridge.internal.link.PollFailure;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings;
 import io.gossipdiscovery.bridge.internal.link.SiteWeight;
+import io.gossipdiscovery.internal.shared.TcpProbe;
+import io.gossipdiscovery.internal.shared.TcpProbe.Result;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.spi.TcpProbe;
-import io.gossipdiscovery.spi.TcpProbe.Result;
 import io.netty.util.NetUtil;
 
 import org.jspecify.annotations.Nullable;

@@ -150,7 +150,7 @@ final class SimSite {
                                     SimLinkNode.urlOf(site),
                                     "import",
                                     LEDGER,
-                                    "fail-over",
+                                    "failover",
                                     ORDERS)
                             : Map.of("export", String.join(",", exports)));
             links.add(link);

@@ -1,8 +1,8 @@
 package io.gossipdiscovery.system;
 
 import io.gossipdiscovery.internal.catalog.MemberCatalog;
+import io.gossipdiscovery.internal.shared.TcpProbe.Result;
 import io.gossipdiscovery.model.ServiceName;
-import io.gossipdiscovery.spi.TcpProbe.Result;
 import io.gossipdiscovery.system.Faults.Scope;
 
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.gossipdiscovery.system;
 
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.TcpProbe.Result;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.runtime.SimFailure;
-import io.gossipdiscovery.spi.TcpProbe.Result;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -59,8 +59,8 @@ final class World {
         this.seed = seed;
         this.keys = keys;
         random = new SplittableRandom(seed);
-        List<GossipConfig> configs =
-                CLUSTERS.stream().map(it -> GossipConfig.lan().cluster(it)).toList();
+        List<NodeConfig> configs =
+                CLUSTERS.stream().map(it -> NodeConfig.lan().cluster(it)).toList();
         cluster =
                 SimCluster.of(CLUSTERS.size() * MACHINES)
                         .seed(seed)

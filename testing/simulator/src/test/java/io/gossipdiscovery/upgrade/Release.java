@@ -1,6 +1,6 @@
 package io.gossipdiscovery.upgrade;
 
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.message.WireVersions;
 import io.gossipdiscovery.internal.swim.runtime.Outbox;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
@@ -42,7 +42,7 @@ record Release(WireVersions versions, boolean hasAdditions, boolean breaksRules)
     /** Creates a process, which tells {@code sent} the receiver and version of each packet. */
     Protocol create(
             NodeId self,
-            GossipConfig config,
+            NodeConfig config,
             RandomGenerator random,
             Outbox outbox,
             BiConsumer<Address, Integer> sent,

@@ -1,9 +1,9 @@
 package io.gossipdiscovery.bench.cluster;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.config.ProbeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.config.ProbeConfig;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
@@ -93,8 +93,8 @@ final class ManyNodes {
     }
 
     private long start(int first, int count, int clusterSize) {
-        GossipConfig config =
-                GossipConfig.lan().key(KEY).seeds(HOST + ":" + SEED_PORT).probe(probe(clusterSize));
+        NodeConfig config =
+                NodeConfig.lan().key(KEY).seeds(HOST + ":" + SEED_PORT).probe(probe(clusterSize));
         for (int number = first; number < first + count; number++) {
             InstanceCount instances = new InstanceCount();
             counts.add(instances);
@@ -106,7 +106,7 @@ final class ManyNodes {
     }
 
     private static ProbeConfig probe(int clusterSize) {
-        ProbeConfig probe = GossipConfig.lan().probe();
+        ProbeConfig probe = NodeConfig.lan().probe();
         if (clusterSize > MAX_NODES_WITH_DEFAULT_TIMES) {
             probe = probe.withInterval(Duration.ofSeconds(5)).withTimeout(Duration.ofMillis(1600));
         }

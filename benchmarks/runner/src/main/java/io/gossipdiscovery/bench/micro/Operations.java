@@ -1,11 +1,11 @@
 package io.gossipdiscovery.bench.micro;
 
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.internal.catalog.MemberCatalog;
 import io.gossipdiscovery.internal.encryption.EncryptionKey;
 import io.gossipdiscovery.internal.encryption.KeyRing;
 import io.gossipdiscovery.internal.encryption.PacketCipher;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.Swim;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Packet;
@@ -98,7 +98,7 @@ public class Operations {
         swim =
                 new Swim(
                         SELF,
-                        GossipConfig.lan(),
+                        NodeConfig.lan(),
                         WireVersions.CURRENT,
                         new Random(1),
                         outbox,

@@ -100,7 +100,7 @@ final class ConsulWan implements Benchmark {
         rows.add(seconds("Consul, cut: us has failed", System.nanoTime() - cut));
         List<CompletableFuture<Query>> after = new ArrayList<>();
         pollUntil(() -> after.add(query(sites)) && after.size() > AFTERWARDS.toSeconds());
-        rows.add(summary("Consul, a fail-over query each second until then", before));
+        rows.add(summary("Consul, a failover query each second until then", before));
         rows.add(summary("Consul, the same afterwards", after));
         long ours = sites.await("eu", called("orders"), sites.hosts("ap", 4));
         rows.add(seconds("our links, the same cut: calls go to ap", ours - cut));

@@ -66,7 +66,7 @@ final class LinkFaults {
             rows.addAll(cutAndHeal(sites));
             rows.add(killOneLinkNode(sites));
             sites.kill("eu", 2);
-            sites.await("ap", state("eu"), "SILENT");
+            sites.await("ap", state("eu"), "DISCONNECTED");
             IntStream.of(1, 3).forEach(node -> sites.kill("us", node));
             RealCluster.pause(SETTLE_TIME);
             rows.add(
@@ -95,7 +95,7 @@ final class LinkFaults {
         for (int i = 0; i < Benchmark.repeats(5); i++) {
             pauseRandomly();
             long cut = sites.wan().cut("eu", "us");
-            silent.add(sites.await("eu", state("us"), "SILENT") - cut);
+            silent.add(sites.await("eu", state("us"), "DISCONNECTED") - cut);
             pauseRandomly();
             long healed = sites.wan().heal("eu", "us");
             linked.add(sites.await("eu", state("us"), "LINKED") - healed);
@@ -117,7 +117,7 @@ final class LinkFaults {
                 "one link node of each site killed",
                 "imports missing %d times, a site silent %d times",
                 facts.stream().filter(it -> it.topic().startsWith(called(""))).count(),
-                facts.stream().filter(it -> it.value().equals("SILENT")).count());
+                facts.stream().filter(it -> it.value().equals("DISCONNECTED")).count());
     }
 
     /** Lets a fault hit any moment of a poll, which takes a second. */

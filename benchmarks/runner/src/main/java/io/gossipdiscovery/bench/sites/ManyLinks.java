@@ -6,7 +6,8 @@ import io.gossipdiscovery.bench.report.Durations;
 import io.gossipdiscovery.bridge.internal.LinkNode;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings;
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.model.SiteLink;
@@ -91,13 +92,13 @@ final class ManyLinks {
     }
 
     private void startNode(int cell) {
-        GossipConfig config =
-                GossipConfig.lan()
+        NodeConfig config =
+                NodeConfig.lan()
                         .cluster(name(cell))
                         .key(Sites.key(name(cell)))
                         .bind(HOST, FIRST_GOSSIP_PORT + cell)
                         .seeds(HOST + ":" + (FIRST_GOSSIP_PORT + cell));
-        GossipDiscovery node = GossipDiscovery.start(config);
+        GossipDiscovery node = NodeAccess.start(config);
         node.replace(List.of(), SERVICES.stream().map(it -> instance(it, 0)).toList());
         nodes.add(node);
     }

@@ -87,14 +87,14 @@ final class SimulatedCell {
         idleBytesPerSecond = (double) (sent() - before) / WINDOW.toSeconds();
         OwnJvm.print("an idle node sends", "%.0f bytes a second", idleBytesPerSecond / nodes);
         change("one import changes", () -> hold(0, 49));
-        change("one link is cut", () -> report(0, SiteLink.State.SILENT));
+        change("one link is cut", () -> report(0, SiteLink.State.DISCONNECTED));
         change("that link is healed", () -> report(0, SiteLink.State.LINKED));
         change(
                 "all 39 links are cut at once",
                 () ->
                         IntStream.range(0, OTHER_CELLS)
-                                .forEach(cell -> report(cell, SiteLink.State.SILENT)));
-        checkCatalog(nodes - 1, SiteLink.State.SILENT);
+                                .forEach(cell -> report(cell, SiteLink.State.DISCONNECTED)));
+        checkCatalog(nodes - 1, SiteLink.State.DISCONNECTED);
         OwnJvm.print("members suspected", "%d", cluster.detections().all().size());
     }
 

@@ -16,7 +16,7 @@ public final class SiteBenchmarks {
         Map<String, List<Benchmark>> all = new LinkedHashMap<>();
         all.put("sites-kill", List.of(LinkFaults::kills));
         all.put("sites-cut", List.of(LinkFaults::cuts));
-        all.put("sites-calls", List.of(new FailOverCalls()));
+        all.put("sites-calls", List.of(new FailoverCalls()));
         all.put("sites-consul", List.of(new ConsulWan()));
         all.put("sites-links", List.of(links(20)));
         all.put("links-40", List.of(links(40)));

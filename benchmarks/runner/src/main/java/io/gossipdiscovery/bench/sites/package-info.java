@@ -1,4 +1,4 @@
-/** Measures links between sites: faults, fail-over under load, and the size of a cell. */
+/** Measures links between sites: faults, failover under load, and the size of a cell. */
 @NullMarked
 package io.gossipdiscovery.bench.sites;
 

@@ -1,15 +1,15 @@
 package io.gossipdiscovery.bridge.internal;
 
-import io.gossipdiscovery.bridge.Api;
-import io.gossipdiscovery.bridge.BridgeConfig;
-import io.gossipdiscovery.bridge.BridgeSettingException;
 import io.gossipdiscovery.bridge.internal.access.TlsFiles;
 import io.gossipdiscovery.bridge.internal.access.TokenChange;
 import io.gossipdiscovery.bridge.internal.access.Tokens;
+import io.gossipdiscovery.bridge.internal.config.Api;
+import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
+import io.gossipdiscovery.bridge.internal.config.BridgeSettingException;
 import io.gossipdiscovery.bridge.internal.http.AccessCheck;
 import io.gossipdiscovery.bridge.internal.runtime.Guarded;
 import io.gossipdiscovery.bridge.internal.runtime.ServerPorts;
-import io.gossipdiscovery.spi.BackgroundLog;
+import io.gossipdiscovery.internal.shared.BackgroundLog;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.DefaultThreadFactory;
 

@@ -18,8 +18,9 @@ import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
 import io.gossipdiscovery.bridge.internal.runtime.Guarded;
 import io.gossipdiscovery.bridge.internal.runtime.Scheduler;
 import io.gossipdiscovery.bridge.internal.runtime.ServerPorts;
+import io.gossipdiscovery.internal.shared.BackgroundLog;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.model.Subscription;
-import io.gossipdiscovery.spi.BackgroundLog;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.EventLoop;
@@ -99,12 +100,13 @@ public final class LinkNode implements AutoCloseable {
     /**
      * Starts the links, and returns when the port is open. Does not wait for another site.
      *
-     * @throws io.gossipdiscovery.bridge.BridgeSettingException if a key file is wrong or the port
-     *     is in use
+     * @throws io.gossipdiscovery.bridge.internal.config.BridgeSettingException if a key file is
+     *     wrong or the port is in use
      * @throws IllegalStateException if the node has left or is closed
      */
     public static LinkNode start(GossipDiscovery node, SiteSettings config) {
-        List<LinkKeys> keys = LinkKeys.readAll(config, node.config().security());
+        List<LinkKeys> keys =
+                LinkKeys.readAll(config, NodeAccess.inspect(node).config().security());
         TlsFiles tls =
                 config.tls()
                         .map(
@@ -134,7 +136,7 @@ public final class LinkNode implements AutoCloseable {
     }
 
     private void reload(List<LinkKeys> keys) {
-        keys.forEach(it -> it.reload(node.config().security(), keys));
+        keys.forEach(it -> it.reload(NodeAccess.inspect(node).config().security(), keys));
         context.weight().reload();
         if (tls != null && tls.reload()) {
             // A link keeps its connection, which would outlive the trust in the other site's

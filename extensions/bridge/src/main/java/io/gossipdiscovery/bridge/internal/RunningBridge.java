@@ -1,10 +1,9 @@
 package io.gossipdiscovery.bridge.internal;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.bridge.Api;
-import io.gossipdiscovery.bridge.Bridge;
-import io.gossipdiscovery.bridge.BridgeConfig;
 import io.gossipdiscovery.bridge.internal.access.TokenChange;
+import io.gossipdiscovery.bridge.internal.config.Api;
+import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
 import io.gossipdiscovery.bridge.internal.consul.ConsulApi;
 import io.gossipdiscovery.bridge.internal.dns.DnsAnswers;
 import io.gossipdiscovery.bridge.internal.dns.DnsServer;
@@ -20,9 +19,9 @@ import io.gossipdiscovery.bridge.internal.readiness.ReadinessTracker;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
 import io.gossipdiscovery.bridge.internal.runtime.ServerPorts;
+import io.gossipdiscovery.internal.shared.BackgroundLog;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.Subscription;
-import io.gossipdiscovery.spi.BackgroundLog;
 import io.netty.channel.EventLoopGroup;
 
 import org.slf4j.Logger;

@@ -1,8 +1,8 @@
 package io.gossipdiscovery.bridge.internal;
 
-import io.gossipdiscovery.bridge.Api;
-import io.gossipdiscovery.bridge.BridgeConfig;
-import io.gossipdiscovery.bridge.BridgeSettingException;
+import io.gossipdiscovery.bridge.internal.config.Api;
+import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
+import io.gossipdiscovery.bridge.internal.config.BridgeSettingException;
 
 import java.net.URI;
 import java.net.URISyntaxException;

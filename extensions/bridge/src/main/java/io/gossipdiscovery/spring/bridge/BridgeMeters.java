@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.bridge;
 
-import io.gossipdiscovery.bridge.Bridge;
+import io.gossipdiscovery.bridge.internal.Bridge;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;

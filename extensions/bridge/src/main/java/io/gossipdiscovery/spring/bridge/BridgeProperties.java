@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.bridge;
 
-import io.gossipdiscovery.bridge.BridgeSettingException;
 import io.gossipdiscovery.bridge.internal.TextSettings;
+import io.gossipdiscovery.bridge.internal.config.BridgeSettingException;
 
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;

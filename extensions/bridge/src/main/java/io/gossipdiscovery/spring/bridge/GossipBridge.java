@@ -1,8 +1,8 @@
 package io.gossipdiscovery.spring.bridge;
 
-import io.gossipdiscovery.bridge.Bridge;
-import io.gossipdiscovery.bridge.BridgeSettingException;
+import io.gossipdiscovery.bridge.internal.Bridge;
 import io.gossipdiscovery.bridge.internal.TextSettings;
+import io.gossipdiscovery.bridge.internal.config.BridgeSettingException;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.jspecify.annotations.Nullable;
@@ -16,7 +16,7 @@ import java.util.Optional;
  *
  * <p>Each start reads the settings again. Thread-safe.
  */
-public final class GossipBridge implements SmartLifecycle, AutoCloseable {
+final class GossipBridge implements SmartLifecycle, AutoCloseable {
     private final GossipNode node;
     private final BridgeProperties properties;
     private volatile @Nullable Bridge bridge;
@@ -27,7 +27,7 @@ public final class GossipBridge implements SmartLifecycle, AutoCloseable {
     }
 
     /** Returns the running bridge, or empty if it is not running. */
-    public Optional<Bridge> running() {
+    Optional<Bridge> running() {
         return Optional.ofNullable(bridge);
     }
 

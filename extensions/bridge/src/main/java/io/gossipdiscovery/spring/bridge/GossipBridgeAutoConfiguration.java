@@ -12,7 +12,11 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 
-/** Runs a bridge if one of its ports is set. A child context uses the bridge of its parent. */
+/**
+ * Runs a bridge if one of its ports is set. A child context uses the bridge of its parent.
+ *
+ * @since 0.1.0
+ */
 @AutoConfiguration(
         afterName = "io.gossipdiscovery.spring.autoconfigure.GossipDiscoveryAutoConfiguration")
 @ConditionalOnClass(GossipNode.class)

@@ -12,7 +12,11 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 
-/** Runs links to other sites if they are set. A child context uses those of its parent. */
+/**
+ * Runs links to other sites if they are set. A child context uses those of its parent.
+ *
+ * @since 0.1.0
+ */
 @AutoConfiguration(
         afterName = "io.gossipdiscovery.spring.autoconfigure.GossipDiscoveryAutoConfiguration")
 @ConditionalOnClass(GossipNode.class)

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.bridge;
 
-import io.gossipdiscovery.bridge.BridgeSettingException;
+import io.gossipdiscovery.bridge.internal.config.BridgeSettingException;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings;
 
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -32,7 +32,7 @@ final class LinkProperties {
     private static final List<String> NAMES =
             Stream.concat(SiteSettings.SITE_NAMES.stream(), Stream.of("enabled", "min-instances"))
                     .toList();
-    private static final List<String> LISTS = List.of("url", "export", "import", "fail-over");
+    private static final List<String> LISTS = List.of("url", "export", "import", "failover");
 
     private final Environment environment;
 

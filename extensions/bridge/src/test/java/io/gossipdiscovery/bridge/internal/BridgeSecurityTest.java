@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.bridge.Api;
-import io.gossipdiscovery.bridge.Bridge;
-import io.gossipdiscovery.bridge.BridgeConfig;
-import io.gossipdiscovery.bridge.BridgeSettingException;
 import io.gossipdiscovery.bridge.internal.access.Tokens;
+import io.gossipdiscovery.bridge.internal.config.Api;
+import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
+import io.gossipdiscovery.bridge.internal.config.BridgeSettingException;
 import io.gossipdiscovery.bridge.sites.Certificates;
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -174,6 +174,6 @@ class BridgeSecurityTest {
     }
 
     private static GossipDiscovery node() {
-        return GossipDiscovery.start(GossipConfig.local().bind("127.0.0.1", 0));
+        return NodeAccess.start(NodeConfig.local().bind("127.0.0.1", 0));
     }
 }

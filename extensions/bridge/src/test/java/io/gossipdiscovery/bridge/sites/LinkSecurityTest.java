@@ -25,7 +25,8 @@ import io.gossipdiscovery.bridge.internal.link.Answer;
 import io.gossipdiscovery.bridge.internal.link.LinkCipher;
 import io.gossipdiscovery.bridge.internal.link.PollFailure;
 import io.gossipdiscovery.bridge.sites.Proxy.Reply;
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.model.SiteLink.State;
 
 import org.junit.jupiter.api.AfterEach;
@@ -82,7 +83,8 @@ class LinkSecurityTest {
         return () -> {
             awaitProblem(eu, "us", problem);
             assertThat(eu.held().all()).isEmpty();
-            assertThat(eu.catalog().sites().get(0).state()).isIn(State.CONNECTING, State.SILENT);
+            assertThat(eu.catalog().sites().get(0).state())
+                    .isIn(State.CONNECTING, State.DISCONNECTED);
         };
     }
 
@@ -193,7 +195,7 @@ class LinkSecurityTest {
         proxy.rule = request -> withOrders;
 
         awaitProblem(eu, "us", "messages to or from us are repeated on their way");
-        awaitState(eu, "us", State.SILENT);
+        awaitState(eu, "us", State.DISCONNECTED);
         assertThat(ids(eu, "orders--us")).isEmpty();
         assertThat(count(importer, "answers.invalid")).isPositive();
         assertThat(forward(requests.get(0)).status()).isEqualTo(409);
@@ -258,8 +260,8 @@ class LinkSecurityTest {
 
     @Test
     void aKeyServesOnlyOnePair() {
-        GossipConfig config = GossipConfig.local().security(it -> it.withKeys(List.of(sites.key)));
-        GossipDiscovery encrypted = sites.closing(GossipDiscovery.start(config));
+        NodeConfig config = NodeConfig.local().security(it -> it.withKeys(List.of(sites.key)));
+        GossipDiscovery encrypted = sites.closing(NodeAccess.start(config));
         SiteText one = SiteText.of("eu").withLink(sites.link("us"));
 
         assertThatThrownBy(() -> sites.start(encrypted, one))

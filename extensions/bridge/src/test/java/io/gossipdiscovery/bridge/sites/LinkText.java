@@ -25,8 +25,8 @@ record LinkText(Map<String, String> values) {
         return with("import", services);
     }
 
-    LinkText withFailOver(List<String> services) {
-        return with("fail-over", services);
+    LinkText withFailover(List<String> services) {
+        return with("failover", services);
     }
 
     private LinkText with(String name, List<?> items) {

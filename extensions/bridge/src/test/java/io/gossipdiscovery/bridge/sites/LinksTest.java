@@ -24,7 +24,8 @@ import io.gossipdiscovery.bridge.internal.link.LinkCipher;
 import io.gossipdiscovery.bridge.internal.link.LinkKeys;
 import io.gossipdiscovery.bridge.internal.link.Poll;
 import io.gossipdiscovery.bridge.internal.readiness.ReadinessTracker;
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -85,19 +86,19 @@ class LinksTest {
                 sites.start(
                         eu,
                         SiteText.of("eu")
-                                .withLink(sites.link("us", url(ofUs)).withFailOver(orders))
+                                .withLink(sites.link("us", url(ofUs)).withFailover(orders))
                                 .withLink(
                                         LinkText.of("ap", apKey)
                                                 .withUrls(List.of(url(ofAp)))
-                                                .withFailOver(orders)));
+                                                .withFailover(orders)));
         awaitState(eu, "us", State.LINKED);
         ofUs.close();
-        awaitState(eu, "us", State.SILENT);
+        awaitState(eu, "us", State.DISCONNECTED);
         awaitState(eu, "ap", State.LINKED);
 
         ofEu.close();
 
-        awaitState(eu, "ap", State.SILENT);
+        awaitState(eu, "ap", State.DISCONNECTED);
         assertThat(eu.route("orders").instances())
                 .extracting(Instance::name)
                 .containsExactly("orders--ap/orders-2");
@@ -117,7 +118,7 @@ class LinksTest {
         await().until(() -> eu.catalog().weightOf("us") == 25 && us.catalog().weightOf("us") == 25);
 
         exporter.close();
-        awaitState(eu, "us", State.SILENT);
+        awaitState(eu, "us", State.DISCONNECTED);
         assertThat(eu.catalog().weightOf("us")).isEqualTo(25);
         assertThat(eu.catalog().weightOf("eu")).isEqualTo(100);
 
@@ -147,7 +148,7 @@ class LinksTest {
         importer.close();
         exporter.close();
         awaitProblem(eu, "us", "link node has stopped");
-        assertThat(eu.catalog().sites().get(0).state()).isEqualTo(State.SILENT);
+        assertThat(eu.catalog().sites().get(0).state()).isEqualTo(State.DISCONNECTED);
         assertThat(ids(eu, "orders--us")).containsExactly("orders-2");
         await().until(
                         () ->
@@ -166,7 +167,7 @@ class LinksTest {
         LinkText link =
                 sites.link("us", url(exporter))
                         .withImport(List.of("STOCK", "secret"))
-                        .withFailOver(List.of("orders", "stock"));
+                        .withFailover(List.of("orders", "stock"));
         sites.start(eu, SiteText.of("eu").withLink(link));
 
         awaitProblem(eu, "us", "us does not export secret");
@@ -184,7 +185,7 @@ class LinksTest {
         GossipDiscovery importing = middle.start();
         GossipDiscovery exporting = middle.start();
         List<String> orders = List.of("orders");
-        LinkText toUs = sites.link("us", url(sites.exportOrders(us))).withFailOver(orders);
+        LinkText toUs = sites.link("us", url(sites.exportOrders(us))).withFailover(orders);
         sites.start(importing, SiteText.of("eu").withLink(toUs));
         awaitIds(exporting, "orders--us", "orders-1");
 
@@ -274,8 +275,8 @@ class LinksTest {
     @Execution(ExecutionMode.CONCURRENT)
     void anExporterThatFindsNoMemberRemovesNothing() {
         LinkNode first = sites.exportOrders(us);
-        GossipConfig config = GossipConfig.local().cluster("lonely").bind("127.0.0.1", 0);
-        GossipDiscovery lonely = sites.closing(GossipDiscovery.start(config.seeds("127.0.0.1:1")));
+        NodeConfig config = NodeConfig.local().cluster("lonely").bind("127.0.0.1", 0);
+        GossipDiscovery lonely = sites.closing(NodeAccess.start(config.seeds("127.0.0.1:1")));
         LinkNode withoutCluster = sites.exportOrders(lonely);
         LinkNode importer = sites.importOrders(eu, url(first), url(withoutCluster));
         awaitIds(eu, "orders--us", "orders-1");

@@ -74,7 +74,7 @@ class MutualTlsTest {
         Nodes.awaitIds(importer, "orders--us", "orders-1");
 
         Sites.write(trusted, text(us.certificate()));
-        Sites.awaitState(importer, "us", SiteLink.State.SILENT);
+        Sites.awaitState(importer, "us", SiteLink.State.DISCONNECTED);
     }
 
     @Test

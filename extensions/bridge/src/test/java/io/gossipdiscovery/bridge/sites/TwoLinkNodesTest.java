@@ -86,11 +86,11 @@ class TwoLinkNodesTest {
         two.links.close();
         LinkText other =
                 sites.link("us", url(sites.exportOrders(two.exporter)))
-                        .withFailOver(List.of("orders"));
+                        .withFailover(List.of("orders"));
 
         sites.start(two.node, SiteText.of("eu").withLink(other));
 
-        Sites.awaitProblem(caller, "us", "the link nodes differ in import or fail-over: orders");
+        Sites.awaitProblem(caller, "us", "the link nodes differ in import or failover: orders");
     }
 
     @Test

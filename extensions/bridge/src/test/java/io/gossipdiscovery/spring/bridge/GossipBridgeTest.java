@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.bridge.Api;
-import io.gossipdiscovery.bridge.Bridge;
+import io.gossipdiscovery.bridge.internal.Bridge;
 import io.gossipdiscovery.bridge.internal.TextSettings;
+import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.autoconfigure.GossipDiscoveryAutoConfiguration;
@@ -116,7 +117,7 @@ class GossipBridgeTest {
 
     @Test
     void whatTheApplicationHoldsIsNotDrainedAndOutlivesIt() throws InterruptedException {
-        try (GossipDiscovery other = GossipDiscovery.start(GossipConfig.local())) {
+        try (GossipDiscovery other = NodeAccess.start(NodeConfig.local())) {
             try (var context =
                     start(
                             BRIDGE + "prometheus=0",

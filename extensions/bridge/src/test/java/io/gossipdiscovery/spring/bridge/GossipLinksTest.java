@@ -10,6 +10,7 @@ import io.gossipdiscovery.bridge.internal.LinkNode;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings.LinkSettings;
 import io.gossipdiscovery.bridge.internal.registry.Nodes;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.autoconfigure.GossipDiscoveryAutoConfiguration;
 import io.gossipdiscovery.spring.autoconfigure.GossipSettingsCheckAutoConfiguration;
@@ -71,7 +72,7 @@ class GossipLinksTest {
                                 "links[0].url=http://127.0.0.1:"
                                         + exporter.address().orElseThrow().getPort(),
                                 "links[0].keyFile=" + key,
-                                "links[0].fail-over[0]=orders")
+                                "links[0].failover[0]=orders")
                         .run(GossipLinksTest::importsOrders);
             }
         }
@@ -87,7 +88,11 @@ class GossipLinksTest {
                         () ->
                                 meters.get("gossip.links.polls.answered").functionCounter().count()
                                         > 0);
-        assertThat(node.diagnostics().compareSettings(Duration.ofSeconds(30)).get().toString())
+        assertThat(
+                        NodeAccess.inspect(node)
+                                .compareSettings(Duration.ofSeconds(30))
+                                .get()
+                                .toString())
                 .doesNotContain("sites", "http://");
 
         context.stop();
@@ -123,7 +128,7 @@ class GossipLinksTest {
                                 "http://b"));
 
         assertThat(mixed.links()).map(it -> it.keyFile().toString()).containsExactly("one", "two");
-        assertThat(mixed.links().get(0).failOver()).containsExactly("a", "b");
+        assertThat(mixed.links().get(0).failover()).containsExactly("a", "b");
         assertThat(replaced.links()).map(LinkSettings::site).containsExactly("sa");
         assertThat(replaced.links().get(0).imports()).containsExactly("c");
         assertThat(replaced.links().get(0).urls()).containsExactly(URI.create("http://b"));

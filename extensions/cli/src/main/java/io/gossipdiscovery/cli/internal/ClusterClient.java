@@ -1,10 +1,10 @@
 package io.gossipdiscovery.cli.internal;
 
-import io.gossipdiscovery.NodeReader;
-import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.config.SeedSource;
+import io.gossipdiscovery.internal.shared.client.NodeClient;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.node.SeedLists;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.spi.node.SeedLists;
 
 import org.jspecify.annotations.Nullable;
 
@@ -31,8 +31,8 @@ public final class ClusterClient {
     /** Maximum number of nodes that are asked at the same time. */
     private static final int THREADS = 32;
 
-    private final GossipConfig config;
-    private final NodeReader reader;
+    private final NodeConfig config;
+    private final NodeClient reader;
     private final SeedSource seeds;
 
     /** Nodes that answered or were named in an answer. The last one that answered is first. */
@@ -43,19 +43,19 @@ public final class ClusterClient {
      *
      * @throws IllegalArgumentException if a seed or a key is invalid
      */
-    public ClusterClient(GossipConfig config) {
+    public ClusterClient(NodeConfig config) {
         this.config = config;
-        reader = new NodeReader(config);
+        reader = new NodeClient(config);
         seeds = SeedLists.of(config.seeds(), List.of());
     }
 
-    public GossipConfig config() {
+    public NodeConfig config() {
         return config;
     }
 
     /** A question to one node. */
     public interface Question<T> {
-        T ask(NodeReader reader, Address node) throws IOException;
+        T ask(NodeClient reader, Address node) throws IOException;
     }
 
     /**
@@ -98,7 +98,7 @@ public final class ClusterClient {
         try {
             return new ClusterView(
                     node, isSeed ? reader.membersOfSeed(node) : reader.members(node));
-        } catch (NodeReader.VersionConflictException | NodeReader.WrongNodeException e) {
+        } catch (NodeClient.VersionConflictException | NodeClient.WrongNodeException e) {
             throw new NoAnswerException(e.getMessage() + ".", e);
         } catch (IOException e) {
             throw new NoAnswerException("No node answers at " + node + ": " + explain(e), e);
@@ -131,7 +131,7 @@ public final class ClusterClient {
     }
 
     private static String explain(IOException failure) {
-        if (failure instanceof NodeReader.WrongKeyException) {
+        if (failure instanceof NodeClient.WrongKeyException) {
             return "it has another key or cluster name. Set "
                     + KEY_VARIABLE
                     + " or --key-file, and --cluster.";

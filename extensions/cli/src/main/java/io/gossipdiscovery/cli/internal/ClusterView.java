@@ -4,18 +4,18 @@ import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.diagnostics.Problem;
-import io.gossipdiscovery.diagnostics.ProblemTracker;
+import io.gossipdiscovery.internal.shared.diagnostics.ProblemTracker;
+import io.gossipdiscovery.internal.shared.node.ClientView;
+import io.gossipdiscovery.internal.shared.node.NodeReports;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.ProblemKind;
-import io.gossipdiscovery.routing.FailOver;
+import io.gossipdiscovery.routing.Failover;
 import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.routing.Router;
-import io.gossipdiscovery.spi.node.ClientView;
-import io.gossipdiscovery.spi.node.NodeReports;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -59,19 +59,19 @@ public record ClusterView(Address node, List<Member> members) {
     }
 
     /**
-     * Returns whether no instance of the service works, not even one without a port. Fail-over does
+     * Returns whether no instance of the service works, not even one without a port. Failover does
      * not count.
      */
     public static boolean isDown(Catalog catalog, String service) {
-        Router router = Router.create().withInstancesWithoutPort().withoutFailOver();
+        Router router = Router.create().withInstancesWithoutPort().withoutFailover();
         return replying(router.route(catalog, service)).isEmpty();
     }
 
     /** Returns a text such as "orders: 2 of 6 here, 67 % of calls go to us", if calls leave. */
-    public static Optional<String> failOverText(Catalog catalog, String service) {
+    public static Optional<String> failoverText(Catalog catalog, String service) {
         Route route = route(catalog, service);
         String how = route.isFallback() ? " as a last resort" : "";
-        return route.failOver().map(it -> service + ": " + it.text() + how);
+        return route.failover().map(it -> service + ": " + it.text() + how);
     }
 
     /** Returns the names of all imported services, such as {@code orders--us}. */
@@ -150,8 +150,8 @@ public record ClusterView(Address node, List<Member> members) {
                 facts.put(
                         "service " + service,
                         route(catalog, service)
-                                .failOver()
-                                .map(FailOver::text)
+                                .failover()
+                                .map(Failover::text)
                                 .orElse("no calls leave this site"));
             }
             for (CatalogEntry entry : catalog.all(service)) {

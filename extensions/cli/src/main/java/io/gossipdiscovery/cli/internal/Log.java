@@ -1,6 +1,6 @@
 package io.gossipdiscovery.cli.internal;
 
-import io.gossipdiscovery.spi.Printable;
+import io.gossipdiscovery.internal.shared.Printable;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.ILoggerFactory;

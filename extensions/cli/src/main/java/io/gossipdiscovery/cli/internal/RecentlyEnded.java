@@ -1,16 +1,16 @@
 package io.gossipdiscovery.cli.internal;
 
-import io.gossipdiscovery.NodeReader;
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.diagnostics.EndedInstance;
-import io.gossipdiscovery.diagnostics.EndedInstance.Cause;
-import io.gossipdiscovery.diagnostics.MemberDetails;
+import io.gossipdiscovery.internal.shared.client.NodeClient;
+import io.gossipdiscovery.internal.shared.diagnostics.EndedInstance;
+import io.gossipdiscovery.internal.shared.diagnostics.EndedInstance.Cause;
+import io.gossipdiscovery.internal.shared.diagnostics.MemberDetails;
+import io.gossipdiscovery.internal.shared.node.NodeReports;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-import io.gossipdiscovery.spi.node.NodeReports;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -50,7 +50,7 @@ public record RecentlyEnded(List<EndedInstance> instances) {
                 .forEach(member -> witnesses.add(member.id().address()));
         witnesses.add(view.node());
         Map<Address, List<EndedInstance>> answers =
-                cluster.ask(witnesses, NodeReader::endedInstances);
+                cluster.ask(witnesses, NodeClient::endedInstances);
 
         Set<String> running = new HashSet<>();
         view.members().stream()

@@ -8,7 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.cli.flood.AgentProcess.Port;
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -51,8 +52,7 @@ class FloodIT {
     private static final String HEAP = System.getProperty("flood.heap", "-Xmx192m");
 
     private final GossipDiscovery member =
-            GossipDiscovery.start(
-                    GossipConfig.local().bind("127.0.0.1", 0).key(AgentProcess.CLUSTER_KEY));
+            NodeAccess.start(NodeConfig.local().bind("127.0.0.1", 0).key(AgentProcess.CLUSTER_KEY));
 
     @TempDir private Path folder;
     private AgentProcess agent;

@@ -9,7 +9,8 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.LinkNode;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings;
 import io.gossipdiscovery.cli.flood.AgentProcess.Port;
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Message;
@@ -35,7 +36,7 @@ final class Witness implements AutoCloseable {
     private final AgentProcess agent;
     private final GossipDiscovery member;
     private final GossipDiscovery otherSite =
-            GossipDiscovery.start(GossipConfig.local().cluster("eu").bind("127.0.0.1", 0));
+            NodeAccess.start(NodeConfig.local().cluster("eu").bind("127.0.0.1", 0));
     private final LinkNode link;
     private int rounds;
 

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  * @param candidates the instances of all priorities, for our own policy
  * @param needed the number of instances below which standby instances stand in
  * @param problem why there are no groups; otherwise empty
- * @param isComplete false if a later look-up may find more, although the catalog stays the same
+ * @param isComplete false if a later lookup may find more, although the catalog stays the same
  */
 record Addresses(
         List<EquivalentAddressGroup> groups,

@@ -21,11 +21,11 @@ import java.util.concurrent.TimeUnit;
 /**
  * Gives a channel the addresses of a service, and again after each change.
  *
- * <p>Has no thread. Look-ups run on the channel's offload executor, one at a time. Everything else
+ * <p>Has no thread. Lookups run on the channel's offload executor, one at a time. Everything else
  * runs in the channel's synchronization context, which guards the fields.
  */
 final class GossipNameResolver extends NameResolver {
-    /** Time until a look-up that has failed in part or in whole is repeated. */
+    /** Time until a lookup that has failed in part or in whole is repeated. */
     private static final long RETRY_SECONDS = 5;
 
     private static final Map<String, ?> PICK_FIRST =
@@ -103,7 +103,7 @@ final class GossipNameResolver extends NameResolver {
         try {
             return Addresses.of(source.route(service));
         } catch (Throwable e) { // a filter may throw anything
-            return Addresses.none("The look-up failed: " + e, false);
+            return Addresses.none("The lookup failed: " + e, false);
         }
     }
 
@@ -132,7 +132,7 @@ final class GossipNameResolver extends NameResolver {
         }
     }
 
-    /** A new watcher is called at once, so no change since the look-up is missed. */
+    /** A new watcher is called at once, so no change since the lookup is missed. */
     private void watch(GossipDiscovery node) {
         if (node != watched) {
             watched = node;

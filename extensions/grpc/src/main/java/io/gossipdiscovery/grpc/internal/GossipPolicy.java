@@ -152,7 +152,7 @@ final class GossipPolicy extends LoadBalancer {
         }
     }
 
-    /** Like gRPC's own policies, this one keeps working servers if a look-up fails. */
+    /** Like gRPC's own policies, this one keeps working servers if a lookup fails. */
     @Override
     public void handleNameResolutionError(Status error) {
         if (servers.values().stream().noneMatch(it -> it.state == ConnectivityState.READY)) {

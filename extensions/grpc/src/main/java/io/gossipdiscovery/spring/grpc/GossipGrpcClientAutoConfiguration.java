@@ -13,7 +13,11 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 import org.springframework.grpc.client.GrpcChannelBuilderCustomizer;
 
-/** Lets the channels of Spring gRPC have a target such as {@code gossip:///orders}. */
+/**
+ * Lets the channels of Spring gRPC have a target such as {@code gossip:///orders}.
+ *
+ * @since 0.1.0
+ */
 @AutoConfiguration(
         afterName = "io.gossipdiscovery.spring.autoconfigure.GossipDiscoveryAutoConfiguration")
 @ConditionalOnClass({GossipNode.class, GrpcChannelBuilderCustomizer.class})

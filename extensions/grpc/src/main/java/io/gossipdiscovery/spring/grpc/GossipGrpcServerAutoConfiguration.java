@@ -17,6 +17,8 @@ import org.springframework.grpc.server.lifecycle.GrpcServerLifecycle;
 /**
  * Registers the gRPC server of Spring gRPC. An auto-configuration that defines the application's
  * only gRPC service must run before this one.
+ *
+ * @since 0.1.0
  */
 // Not after Spring Boot's configuration of the server: that would make it run earlier than usual.
 @AutoConfiguration(

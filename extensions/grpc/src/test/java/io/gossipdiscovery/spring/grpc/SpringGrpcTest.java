@@ -7,10 +7,12 @@ import static io.gossipdiscovery.grpc.Names.awaitUnavailable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.grpc.Names;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.discovery.InstanceFilter;
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
 import io.grpc.BindableService;
@@ -61,7 +63,7 @@ class SpringGrpcTest {
         // Without a node, an application does not wait for its callers.
         for (AutoCloseable each : started) {
             if (each instanceof ConfigurableApplicationContext context && context.isActive()) {
-                context.getBean(GossipNode.class).close();
+                context.getBean(NodeLifecycle.class).close();
             }
             each.close();
         }
@@ -172,8 +174,8 @@ class SpringGrpcTest {
     }
 
     private GossipDiscovery newCluster() {
-        GossipConfig config = GossipConfig.lan().cluster("test-" + UUID.randomUUID());
-        GossipDiscovery seed = GossipDiscovery.start(config.bind("127.0.0.1", 0));
+        NodeConfig config = NodeConfig.lan().cluster("test-" + UUID.randomUUID());
+        GossipDiscovery seed = NodeAccess.start(config.bind("127.0.0.1", 0));
         started.add(seed);
         return seed;
     }
@@ -198,7 +200,7 @@ class SpringGrpcTest {
                                 "gossip.discovery.bind.address=127.0.0.1",
                                 "gossip.discovery.bind.port=0",
                                 "gossip.discovery.shutdown.drain=20s", // for a slow machine
-                                "gossip.discovery.cluster=" + seed.config().cluster(),
+                                "gossip.discovery.cluster=" + seed.cluster(),
                                 "gossip.discovery.seeds=" + seed.self().address())
                         .properties(settings)
                         .run();

@@ -25,6 +25,8 @@ import org.springframework.core.env.Environment;
 /**
  * Merges the instances of another registry with those of gossip, and logs which settings of that
  * registry must be copied or can be removed.
+ *
+ * @since 0.1.0
  */
 @AutoConfiguration(
         after = {GossipDiscoveryAutoConfiguration.class, ServiceRegistryAutoConfiguration.class})

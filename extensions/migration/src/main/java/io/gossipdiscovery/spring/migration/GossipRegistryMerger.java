@@ -1,11 +1,11 @@
 package io.gossipdiscovery.spring.migration;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.internal.shared.LruMap;
 import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.routing.Router;
-import io.gossipdiscovery.spi.LruMap;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.spring.spi.Candidates;
 import io.gossipdiscovery.spring.spi.RegistryMerger;

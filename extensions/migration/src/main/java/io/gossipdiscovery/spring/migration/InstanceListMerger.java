@@ -1,12 +1,12 @@
 package io.gossipdiscovery.spring.migration;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.internal.shared.LruMap;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.routing.Candidate;
-import io.gossipdiscovery.routing.FailOver;
+import io.gossipdiscovery.routing.Failover;
 import io.gossipdiscovery.routing.Priority;
 import io.gossipdiscovery.routing.Route;
-import io.gossipdiscovery.spi.LruMap;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.gossipdiscovery.spring.spi.Candidates;
 
@@ -255,7 +255,7 @@ final class InstanceListMerger {
         }
 
         void addRemote(List<ServiceInstance> ours) {
-            int needed = index.route.failOver().map(FailOver::needed).orElse(1);
+            int needed = index.route.failover().map(Failover::needed).orElse(1);
             int places = merged.isEmpty() ? ours.size() : needed - merged.size();
             for (int i = 0; i < ours.size(); i++) {
                 if (index.route.entries().get(i).site().isPresent() && places-- > 0) {
@@ -310,7 +310,7 @@ final class InstanceListMerger {
          */
         private boolean isOnlyInDoubt(CatalogEntry entry, boolean isSameProcess) {
             Route.Reason reason = index.route.leftOut().get(entry);
-            return reason == Route.Reason.LOST
+            return reason == Route.Reason.DEAD
                     || reason == Route.Reason.NOT_UP
                             && isSameProcess
                             && entry.instance().status() == InstanceStatus.STARTING;

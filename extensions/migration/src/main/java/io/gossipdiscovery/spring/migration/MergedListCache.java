@@ -1,8 +1,8 @@
 package io.gossipdiscovery.spring.migration;
 
+import io.gossipdiscovery.internal.shared.Printable;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
-import io.gossipdiscovery.spi.Printable;
 import io.gossipdiscovery.spring.spi.Candidates;
 
 import org.jspecify.annotations.Nullable;

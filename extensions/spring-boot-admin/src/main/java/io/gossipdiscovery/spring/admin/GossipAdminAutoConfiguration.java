@@ -10,7 +10,11 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
 
-/** Shows a Spring Boot Admin server the unhealthy and crashed instances that callers do not see. */
+/**
+ * Shows a Spring Boot Admin server the unhealthy and crashed instances that callers do not see.
+ *
+ * @since 0.1.0
+ */
 @AutoConfiguration(after = GossipDiscoveryAutoConfiguration.class)
 @ConditionalOnClass(name = AdminListenerPostProcessor.LISTENER)
 @ConditionalOnBean(GossipNode.class)

@@ -3,7 +3,7 @@ package io.gossipdiscovery.spring.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -11,7 +11,7 @@ import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
 import io.gossipdiscovery.spring.discovery.InstanceFilter;
 import io.gossipdiscovery.spring.internal.monitoring.NodeMonitoredInstances;
-import io.gossipdiscovery.spring.node.GossipNode;
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -29,7 +29,7 @@ class AdminDiscoveryClientTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
     private final InstanceFilter filter = instance -> !"hidden".equals(instance.getInstanceId());
-    private final GossipNode node = new GossipNode(alone(), Duration.ofSeconds(1));
+    private final NodeLifecycle node = new NodeLifecycle(alone(), Duration.ofSeconds(1));
     private final AdminDiscoveryClient client =
             new AdminDiscoveryClient(
                     new GossipDiscoveryClient(node, 0, List.of(filter)),
@@ -104,8 +104,8 @@ class AdminDiscoveryClientTest {
         assertThat(listedAfter("stock-1", InstanceStatus.UP)).containsExactly("stock-1 null");
     }
 
-    private static GossipConfig alone() {
-        GossipConfig local = GossipConfig.local();
+    private static NodeConfig alone() {
+        NodeConfig local = NodeConfig.local();
         return local.cluster("test-" + UUID.randomUUID())
                 .seeds(List.of())
                 .bind(local.bind().withPorts(0, 0));

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.bus;
 
-import io.gossipdiscovery.spi.Printable;
+import io.gossipdiscovery.internal.shared.Printable;
 import io.gossipdiscovery.spring.internal.events.EventJson;
 
 import org.jspecify.annotations.Nullable;

@@ -20,7 +20,11 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 
-/** Connects Spring Cloud Bus with the node. */
+/**
+ * Connects Spring Cloud Bus with the node.
+ *
+ * @since 0.1.0
+ */
 @AutoConfiguration(
         after = GossipDiscoveryAutoConfiguration.class,
         before = {BusStreamAutoConfiguration.class, BusAutoConfiguration.class})

@@ -11,6 +11,8 @@ import java.lang.annotation.Target;
 /**
  * A service instance that another node of a {@link GossipTest} registers. Start a server at its
  * address only if the test calls it.
+ *
+ * @since 0.1.0
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

@@ -25,6 +25,8 @@ import java.lang.annotation.Target;
  * cluster through the {@code GossipTestCluster} bean; after each test method, the changes are
  * undone. Each application context has its own cluster. Test classes with equal annotations share a
  * context.
+ *
+ * @since 0.1.0
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.test;
 
-import io.gossipdiscovery.spi.node.MemoryNetwork;
+import io.gossipdiscovery.internal.shared.node.MemoryNetwork;
 import io.gossipdiscovery.spring.internal.settings.TestIsolation;
 import io.gossipdiscovery.test.GossipTestCluster;
 import io.gossipdiscovery.test.internal.MemoryCluster;
@@ -70,7 +70,6 @@ record GossipTestContextCustomizer(ClusterSpec spec) implements ContextCustomize
     private static Map<String, Object> defaultSettings() {
         return Map.of(
                 PREFIX + "suspicion.minimum", "500ms",
-                PREFIX + "suspicion.maximum-factor", 2,
                 PREFIX + "shutdown.drain", "100ms");
     }
 }

@@ -1,8 +1,8 @@
 package io.gossipdiscovery.spring.test;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.spi.node.MemoryNetwork;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.node.MemoryNetwork;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.test.GossipTestCluster;
 import io.gossipdiscovery.test.internal.MemoryCluster;
@@ -24,7 +24,7 @@ final class OtherNodes implements SmartLifecycle, AutoCloseable {
         cluster =
                 MemoryCluster.start(
                         network,
-                        beans.getBean(GossipConfig.class),
+                        beans.getBean(NodeConfig.class),
                         spec.instances(),
                         () -> application(beans));
     }

@@ -3,13 +3,13 @@ package io.gossipdiscovery.test.internal;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.config.BindConfig;
-import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.config.SeedSource;
+import io.gossipdiscovery.internal.shared.config.BindConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.node.MemoryNetwork;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.MemberStatus;
-import io.gossipdiscovery.spi.node.MemoryNetwork;
 import io.gossipdiscovery.test.GossipTestCluster;
 
 import java.time.Duration;
@@ -34,7 +34,7 @@ public final class MemoryCluster implements GossipTestCluster {
     private static final long POLL_NANOS = Duration.ofMillis(2).toNanos();
 
     private final MemoryNetwork network;
-    private final GossipConfig config;
+    private final NodeConfig config;
     private final List<List<Instance>> first;
     private final Supplier<Stream<GossipDiscovery>> application;
     private final List<GossipDiscovery> nodes = new ArrayList<>();
@@ -50,7 +50,7 @@ public final class MemoryCluster implements GossipTestCluster {
      */
     public static MemoryCluster start(
             MemoryNetwork network,
-            GossipConfig config,
+            NodeConfig config,
             List<List<Instance>> instances,
             Supplier<Stream<GossipDiscovery>> application) {
         MemoryCluster cluster = new MemoryCluster(network, config, instances, application);
@@ -60,7 +60,7 @@ public final class MemoryCluster implements GossipTestCluster {
 
     private MemoryCluster(
             MemoryNetwork network,
-            GossipConfig config,
+            NodeConfig config,
             List<List<Instance>> first,
             Supplier<Stream<GossipDiscovery>> application) {
         this.network = network;
@@ -188,7 +188,7 @@ public final class MemoryCluster implements GossipTestCluster {
     private GossipDiscovery startNode(int node) {
         Address address = address(node);
         BindConfig bind =
-                GossipConfig.lan()
+                NodeConfig.lan()
                         .bind()
                         .withAddress(address.host())
                         .withPorts(address.port(), address.port());
@@ -222,7 +222,7 @@ public final class MemoryCluster implements GossipTestCluster {
                 if (isWhole) {
                     Catalog catalog = node.catalog();
                     catalog.services().stream()
-                            .flatMap(service -> catalog.lost(service).stream())
+                            .flatMap(service -> catalog.dead(service).stream())
                             .forEach(
                                     it -> seen.put(it.instance().key() + " (lost)", it.instance()));
                 }

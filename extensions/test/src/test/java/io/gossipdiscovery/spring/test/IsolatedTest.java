@@ -2,7 +2,7 @@ package io.gossipdiscovery.spring.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.AfterEach;
@@ -29,7 +29,7 @@ class IsolatedTest {
 
     @Test
     void eachContextIsAloneInAClusterOfItsOwn() {
-        List<GossipConfig> configs = List.of(config(ByBoot.class), config(BySpring.class));
+        List<NodeConfig> configs = List.of(config(ByBoot.class), config(BySpring.class));
 
         assertThat(configs)
                 .allSatisfy(
@@ -38,7 +38,7 @@ class IsolatedTest {
                             assertThat(config.seeds()).isEmpty();
                             assertThat(config.bind().firstPort()).isZero();
                         })
-                .extracting(GossipConfig::cluster)
+                .extracting(NodeConfig::cluster)
                 .doesNotHaveDuplicates();
         assertThat(context(BySpring.class).getBean(GossipNode.class).discovery().members())
                 .hasSize(1);
@@ -56,8 +56,8 @@ class IsolatedTest {
         assertThat(config(Named.class).seeds()).isEmpty();
     }
 
-    private GossipConfig config(Class<?> test) {
-        return context(test).getBean(GossipConfig.class);
+    private NodeConfig config(Class<?> test) {
+        return context(test).getBean(NodeConfig.class);
     }
 
     private ApplicationContext context(Class<?> test) {

@@ -20,12 +20,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** An application loses its gossip with the only node of a service. */
-@SpringBootTest(
-        classes = CartApplication.class,
-        properties = {
-            "spring.application.name=cart",
-            "gossip.discovery.suspicion.isolation-timeout=4s"
-        })
+@SpringBootTest(classes = CartApplication.class, properties = "spring.application.name=cart")
 @GossipTest(nodes = 1)
 class LastResortTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -23,6 +23,8 @@ import org.springframework.web.reactive.function.client.WebClient;
 /**
  * Checks the name of the service in the certificate of each load-balanced call. Stays on if gossip
  * is switched off, so that going back to another registry does not end the check.
+ *
+ * @since 0.1.0
  */
 @AutoConfiguration
 @Conditional(GossipVerifiedNamesAutoConfiguration.IsSet.class)

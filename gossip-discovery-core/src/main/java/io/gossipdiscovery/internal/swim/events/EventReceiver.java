@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.swim.events;
 
+import io.gossipdiscovery.internal.shared.LruMap;
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
 import io.gossipdiscovery.internal.swim.membership.MemberChange;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
@@ -12,7 +13,6 @@ import io.gossipdiscovery.messaging.UserEvent;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-import io.gossipdiscovery.spi.LruMap;
 
 import java.util.Map;
 import java.util.concurrent.TimeUnit;

@@ -1,10 +1,10 @@
 package io.gossipdiscovery.internal.swim.events;
 
+import io.gossipdiscovery.internal.shared.LruMap;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.MessageCodec;
 import io.gossipdiscovery.model.NodeId;
-import io.gossipdiscovery.spi.LruMap;
 
 import org.jspecify.annotations.Nullable;
 

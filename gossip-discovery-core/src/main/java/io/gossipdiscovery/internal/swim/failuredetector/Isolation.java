@@ -14,8 +14,8 @@ import java.util.Set;
  * Detects that this node is probably cut off: several probes in a row got no reply. Until enough
  * members answer again, no suspect is declared dead for lack of a reply.
  *
- * <p>The isolation also ends after {@code suspicion.isolation-timeout}, because all other members
- * may really be dead.
+ * <p>The isolation also ends after {@code SuspicionConfig.isolationTimeout}, because all other
+ * members may really be dead.
  */
 final class Isolation {
     /** Number of consecutive failed probes after which this node assumes it is cut off. */

@@ -1,14 +1,14 @@
 package io.gossipdiscovery.internal.swim.failuredetector;
 
-import io.gossipdiscovery.diagnostics.Explanation.ReplyPath;
-import io.gossipdiscovery.diagnostics.Explanation.TcpAnswer;
+import io.gossipdiscovery.internal.shared.diagnostics.Explanation.ReplyPath;
+import io.gossipdiscovery.internal.shared.diagnostics.Explanation.TcpAnswer;
+import io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence;
 import io.gossipdiscovery.internal.swim.membership.MemberState;
 import io.gossipdiscovery.internal.swim.message.Packet;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult;
 import io.gossipdiscovery.internal.swim.runtime.Timers;
 import io.gossipdiscovery.internal.swim.runtime.Timers.Timer;
-import io.gossipdiscovery.model.FailureEvidence;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 

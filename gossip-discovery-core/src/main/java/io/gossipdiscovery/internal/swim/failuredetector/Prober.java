@@ -1,7 +1,8 @@
 package io.gossipdiscovery.internal.swim.failuredetector;
 
-import io.gossipdiscovery.config.ProbeConfig;
-import io.gossipdiscovery.diagnostics.Explanation.TcpAnswer;
+import io.gossipdiscovery.internal.shared.config.ProbeConfig;
+import io.gossipdiscovery.internal.shared.diagnostics.Explanation.TcpAnswer;
+import io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence;
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.membership.MemberState;
@@ -14,7 +15,6 @@ import io.gossipdiscovery.internal.swim.runtime.ProbeResult;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.internal.swim.runtime.Timers;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.FailureEvidence;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 

@@ -1,7 +1,8 @@
 package io.gossipdiscovery.internal.swim.gossip;
 
-import io.gossipdiscovery.config.DisseminationConfig;
 import io.gossipdiscovery.config.DisseminationMode;
+import io.gossipdiscovery.internal.shared.config.DisseminationConfig;
+import io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence;
 import io.gossipdiscovery.internal.swim.membership.Join;
 import io.gossipdiscovery.internal.swim.membership.MemberChange;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
@@ -12,7 +13,6 @@ import io.gossipdiscovery.internal.swim.message.RumorCodec;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.internal.swim.runtime.Timers.Timer;
-import io.gossipdiscovery.model.FailureEvidence;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeMetadata;
 

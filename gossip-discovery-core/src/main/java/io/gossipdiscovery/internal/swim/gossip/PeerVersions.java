@@ -1,11 +1,11 @@
 package io.gossipdiscovery.internal.swim.gossip;
 
+import io.gossipdiscovery.internal.shared.LruMap;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.membership.MemberState;
 import io.gossipdiscovery.internal.swim.message.Packet;
 import io.gossipdiscovery.internal.swim.message.WireVersions;
 import io.gossipdiscovery.model.NodeId;
-import io.gossipdiscovery.spi.LruMap;
 
 import java.util.Map;
 

@@ -1,9 +1,9 @@
 package io.gossipdiscovery.internal.swim.membership;
 
+import io.gossipdiscovery.internal.shared.LruMap;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeId;
-import io.gossipdiscovery.spi.LruMap;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -14,9 +14,9 @@ import java.util.Map;
  * behind a network partition, so this node keeps trying to reach them.
  *
  * <p>Time alone never removes an entry, because it may be the last way to the other side. However,
- * another cluster may get the address of a former member. After {@code sync.forget-after}, this
- * node therefore looks only for the very process that it knew, and no longer for any node at its
- * address.
+ * another cluster may get the address of a former member. After {@code SyncConfig.forgetAfter},
+ * this node therefore looks only for the very process that it knew, and no longer for any node at
+ * its address.
  */
 public final class FormerMembers {
     /** Maximum number of former members. At the limit, the oldest one is dropped. */

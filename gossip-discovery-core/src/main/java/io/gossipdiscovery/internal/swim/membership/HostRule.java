@@ -1,8 +1,8 @@
 package io.gossipdiscovery.internal.swim.membership;
 
+import io.gossipdiscovery.internal.shared.UrlParts;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.spi.UrlParts;
 
 import java.net.IDN;
 import java.util.List;
@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  *
  * <p>{@link Instance} checks the syntax of its values, and this class checks what depends on the
  * two nodes. Every instance passes both checks, whether it comes from a member, from the
- * application, from a client of a bridge or from another site. No DNS look-up takes place.
+ * application, from a client of a bridge or from another site. No DNS lookup takes place.
  *
  * @param owner the address of the node that announces the instance
  * @param here the address of the node that uses it, which may be the same node

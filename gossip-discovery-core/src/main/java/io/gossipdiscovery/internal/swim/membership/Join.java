@@ -75,7 +75,7 @@ public final class Join {
     /**
      * Returns whether this node has just started, and expects to learn of further members.
      *
-     * @param mayHaveSeeds whether it has seeds, or still waits for their look-up
+     * @param mayHaveSeeds whether it has seeds, or still waits for their lookup
      */
     public boolean expectsMembers(boolean mayHaveSeeds) {
         return !hasMatchedAPeer

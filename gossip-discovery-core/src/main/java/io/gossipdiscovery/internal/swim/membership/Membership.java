@@ -1,11 +1,11 @@
 package io.gossipdiscovery.internal.swim.membership;
 
-import io.gossipdiscovery.config.SyncConfig;
+import io.gossipdiscovery.internal.shared.config.SyncConfig;
+import io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence;
 import io.gossipdiscovery.internal.swim.message.Rejection;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
-import io.gossipdiscovery.model.FailureEvidence;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;

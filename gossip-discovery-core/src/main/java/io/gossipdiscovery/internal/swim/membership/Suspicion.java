@@ -1,9 +1,9 @@
 package io.gossipdiscovery.internal.swim.membership;
 
-import io.gossipdiscovery.config.SuspicionConfig;
+import io.gossipdiscovery.internal.shared.config.SuspicionConfig;
+import io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.runtime.Timers.Timer;
-import io.gossipdiscovery.model.FailureEvidence;
 import io.gossipdiscovery.model.NodeId;
 
 import java.util.ArrayList;

@@ -44,7 +44,8 @@ public final class MetadataCodec {
     private static final HeldInstance ANY_HELD =
             new HeldInstance(InstanceCodec.ANY_INSTANCE, Holding.BESIDE, 0, false);
     private static final SiteLink ANY_LINK =
-            new SiteLink("a", "b", 0, SiteLink.State.SILENT, Instant.EPOCH, Duration.ZERO, "");
+            new SiteLink(
+                    "a", "b", 0, SiteLink.State.DISCONNECTED, Instant.EPOCH, Duration.ZERO, "");
 
     private MetadataCodec() {}
 
@@ -251,7 +252,7 @@ public final class MetadataCodec {
                 codec.name(link.home()),
                 site,
                 codec.count(link.order()),
-                codec.constant(link.state(), SiteLink.State.SILENT),
+                codec.constant(link.state(), SiteLink.State.DISCONNECTED),
                 Instant.ofEpochMilli(codec.varint(link.since().toEpochMilli())),
                 Duration.ofMillis(codec.varint(link.roundTrip().toMillis())),
                 codec.text(link.problem(), Limits.VALUE_BYTES),

@@ -1,8 +1,8 @@
 package io.gossipdiscovery.internal.swim.runtime;
 
-import io.gossipdiscovery.diagnostics.Explanation.ReplyPath;
-import io.gossipdiscovery.diagnostics.Explanation.TcpAnswer;
-import io.gossipdiscovery.model.FailureEvidence;
+import io.gossipdiscovery.internal.shared.diagnostics.Explanation.ReplyPath;
+import io.gossipdiscovery.internal.shared.diagnostics.Explanation.TcpAnswer;
+import io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence;
 import io.gossipdiscovery.model.NodeId;
 
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.internal.swim.runtime;
 
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.message.Rejection;
 import io.gossipdiscovery.internal.swim.message.WireVersions;
 import io.gossipdiscovery.model.Address;
@@ -17,7 +17,7 @@ import java.util.random.RandomGenerator;
  * @param listeners are told what the protocol does
  */
 public record SwimContext(
-        GossipConfig config,
+        NodeConfig config,
         WireVersions wireVersions,
         Timers timers,
         RandomGenerator random,

@@ -6,7 +6,7 @@ import static io.gossipdiscovery.internal.swim.TestContext.nodeId;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.TestContext;
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
 import io.gossipdiscovery.internal.swim.membership.Membership;
@@ -30,7 +30,7 @@ class IndirectProbesTest implements SwimListener {
     private static final NodeId REQUESTER = nodeId(2, 100);
     private static final NodeId TARGET = nodeId(3, 100);
 
-    private final SwimContext context = TestContext.of(GossipConfig.lan(), this, this::sendPacket);
+    private final SwimContext context = TestContext.of(NodeConfig.lan(), this, this::sendPacket);
     private final IndirectProbes probes = probes();
     private boolean isBroken;
     private int rejected;

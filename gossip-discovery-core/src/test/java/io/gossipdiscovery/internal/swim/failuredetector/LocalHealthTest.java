@@ -2,8 +2,8 @@ package io.gossipdiscovery.internal.swim.failuredetector;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.config.ProbeConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.config.ProbeConfig;
 import io.gossipdiscovery.internal.swim.TestContext;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 
@@ -48,7 +48,7 @@ class LocalHealthTest {
 
     private LocalHealth withMaximum(int maximum) {
         ProbeConfig probe =
-                GossipConfig.lan()
+                NodeConfig.lan()
                         .probe()
                         .withInterval(Duration.ofSeconds(1))
                         .withTimeout(Duration.ofMillis(200))
@@ -60,6 +60,6 @@ class LocalHealthTest {
                         scores.add(score);
                     }
                 };
-        return new LocalHealth(TestContext.of(GossipConfig.lan().probe(probe), listener));
+        return new LocalHealth(TestContext.of(NodeConfig.lan().probe(probe), listener));
     }
 }

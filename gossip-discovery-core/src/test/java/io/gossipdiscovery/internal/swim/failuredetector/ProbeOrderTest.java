@@ -4,7 +4,7 @@ import static io.gossipdiscovery.internal.swim.TestContext.nodeId;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.TestContext;
 import io.gossipdiscovery.internal.swim.membership.MemberChange;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 class ProbeOrderTest {
-    private final SwimContext context = TestContext.of(GossipConfig.lan(), new SwimListener() {});
+    private final SwimContext context = TestContext.of(NodeConfig.lan(), new SwimListener() {});
     private final Membership membership = new Membership(context, nodeId(1, 1));
     private final MemberList members = membership.members();
 

@@ -6,8 +6,8 @@ import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.config.ProbeConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.config.ProbeConfig;
 import io.gossipdiscovery.internal.swim.TestNode;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Rumor;
@@ -36,7 +36,7 @@ class PropagationTest {
 
     @Test
     void aNodeWithoutPeersDoesNotWait() {
-        TestNode node = new TestNode(GossipConfig.lan());
+        TestNode node = new TestNode(NodeConfig.lan());
         awaitVisible(node, 1, 1.0);
         assertThat(node.endedWaits).containsEntry(1L, new Visibility(0, 0));
     }
@@ -255,11 +255,11 @@ class PropagationTest {
     /** Returns a node that probes so rarely that each ping asks for the held metadata version. */
     private static TestNode withoutProbes(NodeId... members) {
         ProbeConfig rareProbes =
-                GossipConfig.lan()
+                NodeConfig.lan()
                         .probe()
                         .withInterval(Duration.ofMinutes(1))
                         .withTimeout(Duration.ofMillis(200));
-        TestNode node = new TestNode(GossipConfig.lan().probe(rareProbes));
+        TestNode node = new TestNode(NodeConfig.lan().probe(rareProbes));
         for (NodeId member : members) {
             node.receive(member, new Rumor.Alive(member, 1));
         }

@@ -1,16 +1,16 @@
 package io.gossipdiscovery.internal.swim.membership;
 
-import static io.gossipdiscovery.model.FailureEvidence.CONNECTION_REFUSED;
-import static io.gossipdiscovery.model.FailureEvidence.FROZEN;
-import static io.gossipdiscovery.model.FailureEvidence.NO_REPLY;
+import static io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence.CONNECTION_REFUSED;
+import static io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence.FROZEN;
+import static io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence.NO_REPLY;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.config.SuspicionConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.config.SuspicionConfig;
+import io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.FailureEvidence;
 import io.gossipdiscovery.model.NodeId;
 
 import org.junit.jupiter.api.DisplayName;
@@ -22,7 +22,7 @@ import java.time.Duration;
 
 class SuspicionTest {
     private static final SuspicionConfig CONFIG =
-            GossipConfig.lan().suspicion().withMinimum(Duration.ofSeconds(2));
+            NodeConfig.lan().suspicion().withMinimum(Duration.ofSeconds(2));
     private static final long SECOND = 1_000_000_000L;
 
     @ParameterizedTest(name = "{0} of {1} confirmations leave {2} of 2000 to 6000 ms")

@@ -1,12 +1,12 @@
 package io.gossipdiscovery.internal.swim.message;
 
-import static io.gossipdiscovery.model.FailureEvidence.NO_REPLY;
+import static io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence.NO_REPLY;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.diagnostics.EndedInstance;
+import io.gossipdiscovery.internal.shared.diagnostics.EndedInstance;
+import io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.FailureEvidence;
 import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
@@ -178,7 +178,7 @@ class GoldenBytesTest {
                         "e",
                         "u",
                         2,
-                        SiteLink.State.SILENT,
+                        SiteLink.State.DISCONNECTED,
                         Instant.ofEpochMilli(200),
                         Duration.ofMillis(80),
                         "p");

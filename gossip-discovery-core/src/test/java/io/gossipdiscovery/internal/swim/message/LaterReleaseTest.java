@@ -2,8 +2,8 @@ package io.gossipdiscovery.internal.swim.message;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.diagnostics.MemberDetails;
-import io.gossipdiscovery.model.FailureEvidence;
+import io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence;
+import io.gossipdiscovery.internal.shared.diagnostics.MemberDetails;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.MemberStatus;

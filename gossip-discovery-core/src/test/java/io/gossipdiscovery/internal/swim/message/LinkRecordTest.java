@@ -94,7 +94,7 @@ class LinkRecordTest {
                                         "eu",
                                         "site" + i,
                                         i,
-                                        SiteLink.State.SILENT,
+                                        SiteLink.State.DISCONNECTED,
                                         Instant.EPOCH,
                                         Duration.ZERO,
                                         problem))

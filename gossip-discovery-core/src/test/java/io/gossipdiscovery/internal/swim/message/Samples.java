@@ -1,9 +1,9 @@
 package io.gossipdiscovery.internal.swim.message;
 
-import io.gossipdiscovery.diagnostics.EndedInstance;
-import io.gossipdiscovery.diagnostics.MemberDetails;
+import io.gossipdiscovery.internal.shared.diagnostics.EndedInstance;
+import io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence;
+import io.gossipdiscovery.internal.shared.diagnostics.MemberDetails;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.FailureEvidence;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.MemberStatus;

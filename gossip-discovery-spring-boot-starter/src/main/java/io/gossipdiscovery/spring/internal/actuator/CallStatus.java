@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.internal.actuator;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.model.FailureEvidence;
+import io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.Member;
@@ -20,7 +20,7 @@ public enum CallStatus {
     OUT_OF_SERVICE,
     UNKNOWN,
     /** It is up, but gets fewer calls from this application because it fails or is slow. */
-    AVOIDED,
+    OUTLIER,
     /** This application could not connect to the instance a short time ago. */
     EJECTED,
     /** The instance's node failed and came back repeatedly. */
@@ -63,7 +63,7 @@ public enum CallStatus {
         if (isEjected && this != DOWN && !isOfNode()) {
             return EJECTED;
         }
-        return this == UP && isOutlier ? AVOIDED : this;
+        return this == UP && isOutlier ? OUTLIER : this;
     }
 
     /** Returns false if this state says that the instance's node does not reply. */

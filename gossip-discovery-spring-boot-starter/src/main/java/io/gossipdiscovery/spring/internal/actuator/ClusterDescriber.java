@@ -3,9 +3,12 @@ package io.gossipdiscovery.spring.internal.actuator;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.diagnostics.EndedInstance;
-import io.gossipdiscovery.diagnostics.EndedInstance.Cause;
-import io.gossipdiscovery.diagnostics.Explanation.Status;
+import io.gossipdiscovery.internal.shared.SimilarNames;
+import io.gossipdiscovery.internal.shared.diagnostics.EndedInstance;
+import io.gossipdiscovery.internal.shared.diagnostics.EndedInstance.Cause;
+import io.gossipdiscovery.internal.shared.diagnostics.Explanation.Status;
+import io.gossipdiscovery.internal.shared.node.ClientView;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
@@ -18,8 +21,6 @@ import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.routing.Route.Reason;
 import io.gossipdiscovery.routing.Router;
 import io.gossipdiscovery.routing.Target;
-import io.gossipdiscovery.spi.SimilarNames;
-import io.gossipdiscovery.spi.node.ClientView;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.EjectionDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.FiguresDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.HolderDescriptor;
@@ -28,7 +29,7 @@ import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.MemberDescr
 import io.gossipdiscovery.spring.internal.actuator.ExplanationDescriptor.CallDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ServiceDescriptor.EndDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ServiceDescriptor.ServiceState;
-import io.gossipdiscovery.spring.internal.actuator.SitesDescriptor.FailOverDescriptor;
+import io.gossipdiscovery.spring.internal.actuator.SitesDescriptor.FailoverDescriptor;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.discovery.ServiceCaller;
 import io.gossipdiscovery.spring.internal.monitoring.CalledServices;
@@ -95,11 +96,11 @@ final class ClusterDescriber {
         this.routing = routing;
         members = running.members();
         // A node records an end before it changes its members, so this order misses no service.
-        for (EndedInstance it : running.diagnostics().endedInstances()) {
+        for (EndedInstance it : NodeAccess.inspect(running).endedInstances()) {
             ended.computeIfAbsent(it.instance().service(), name -> new ArrayList<>()).add(0, it);
         }
         catalog = running.catalog();
-        Router local = routing.router().withoutFailOver();
+        Router local = routing.router().withoutFailover();
         Map<String, Route> known = new HashMap<>();
         routes =
                 service ->
@@ -205,7 +206,7 @@ final class ClusterDescriber {
                 .map(
                         it ->
                                 MemberDescriptor.of(
-                                        it, running.diagnostics().explain(it.id().address())))
+                                        it, NodeAccess.inspect(running).explain(it.id().address())))
                 .toList();
     }
 
@@ -219,7 +220,9 @@ final class ClusterDescriber {
                 .forEach(
                         member -> {
                             Status status =
-                                    running.diagnostics().explain(member.id().address()).status();
+                                    NodeAccess.inspect(running)
+                                            .explain(member.id().address())
+                                            .status();
                             for (Instance instance : member.instances()) {
                                 services.computeIfAbsent(
                                                 instance.service(), name -> new ArrayList<>())
@@ -247,7 +250,7 @@ final class ClusterDescriber {
         Stream.concat(
                         tries.keySet().stream().filter(it -> catalog.all(it).isEmpty()),
                         catalog.services().stream()
-                                .filter(it -> routes.apply(it).failOver().isPresent()))
+                                .filter(it -> routes.apply(it).failover().isPresent()))
                 .forEach(service -> services.putIfAbsent(service, List.of()));
         return services;
     }
@@ -287,9 +290,9 @@ final class ClusterDescriber {
         Instant lastEnd = ends.isEmpty() ? null : ends.get(0).at();
         Tries tried = tries.get(name);
         ServiceState state = state(instances, lastEnd, tried);
-        FailOverDescriptor failOver = FailOverDescriptor.of(routes.apply(name)).orElse(null);
-        if (failOver != null && failOver.here() == 0) {
-            state = failOver.lastResort() ? ServiceState.NO_REPLY : ServiceState.FAILED_OVER;
+        FailoverDescriptor failover = FailoverDescriptor.of(routes.apply(name)).orElse(null);
+        if (failover != null && failover.here() == 0) {
+            state = failover.lastResort() ? ServiceState.NO_REPLY : ServiceState.FAILED_OVER;
         }
         List<String> similar = List.of();
         if (state == ServiceState.UNKNOWN) {
@@ -304,7 +307,7 @@ final class ClusterDescriber {
                 name,
                 state,
                 instances.stream().anyMatch(ClusterDescriber::runs) ? null : lastEnd,
-                state == ServiceState.CALLABLE || failOver != null ? null : failingSince,
+                state == ServiceState.CALLABLE || failover != null ? null : failingSince,
                 instances,
                 figures.values().stream()
                         .filter(it -> isListedUnder(name, it.entry().instance()))
@@ -312,7 +315,7 @@ final class ClusterDescriber {
                         .toList(),
                 ends.stream().limit(MAX_ENDED).map(EndDescriptor::of).toList(),
                 similar,
-                failOver,
+                failover,
                 remote.isEmpty() ? null : remote.stream().map(it -> describe(name, it)).toList());
     }
 
@@ -383,7 +386,7 @@ final class ClusterDescriber {
         Instant since = knownSince;
         if (state == CallStatus.EJECTED && ejected != null) {
             since = ejected.since();
-        } else if (state == CallStatus.AVOIDED && outlier != null) {
+        } else if (state == CallStatus.OUTLIER && outlier != null) {
             since = instant(outlier.sinceNanos());
         }
         return new InstanceDescriptor(

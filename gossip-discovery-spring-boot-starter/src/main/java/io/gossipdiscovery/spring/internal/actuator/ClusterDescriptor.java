@@ -1,14 +1,15 @@
 package io.gossipdiscovery.spring.internal.actuator;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.diagnostics.EndedInstance;
-import io.gossipdiscovery.diagnostics.Explanation;
-import io.gossipdiscovery.diagnostics.Explanation.Agreement;
-import io.gossipdiscovery.diagnostics.Explanation.Status;
-import io.gossipdiscovery.diagnostics.HistoryEntry;
 import io.gossipdiscovery.diagnostics.Problem;
-import io.gossipdiscovery.diagnostics.SettingsComparison;
-import io.gossipdiscovery.model.FailureEvidence;
+import io.gossipdiscovery.internal.shared.diagnostics.EndedInstance;
+import io.gossipdiscovery.internal.shared.diagnostics.Explanation;
+import io.gossipdiscovery.internal.shared.diagnostics.Explanation.Agreement;
+import io.gossipdiscovery.internal.shared.diagnostics.Explanation.Status;
+import io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence;
+import io.gossipdiscovery.internal.shared.diagnostics.HistoryEntry;
+import io.gossipdiscovery.internal.shared.diagnostics.SettingsComparison;
+import io.gossipdiscovery.internal.shared.node.ClientView;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.Member;
@@ -16,7 +17,6 @@ import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.routing.CallStatistics;
 import io.gossipdiscovery.routing.Route.Reason;
-import io.gossipdiscovery.spi.node.ClientView;
 import io.gossipdiscovery.spring.internal.actuator.ServiceDescriptor.EndDescriptor;
 
 import org.jspecify.annotations.Nullable;
@@ -288,7 +288,7 @@ public record ClusterDescriptor(
             Instance first = member == null ? null : member.firstInstance().orElse(null);
             HistoryEntry.Kind kind = event.kind();
             boolean hasReason =
-                    kind == HistoryEntry.Kind.EJECTED || kind == HistoryEntry.Kind.AVOIDED;
+                    kind == HistoryEntry.Kind.EJECTED || kind == HistoryEntry.Kind.OUTLIER;
             return new EventDescriptor(
                     event.at(),
                     kind,

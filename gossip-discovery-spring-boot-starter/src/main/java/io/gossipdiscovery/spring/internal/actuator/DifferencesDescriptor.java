@@ -1,7 +1,8 @@
 package io.gossipdiscovery.spring.internal.actuator;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.NodeReader;
+import io.gossipdiscovery.internal.shared.client.NodeClient;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeMetadata;
@@ -94,7 +95,8 @@ public record DifferencesDescriptor(
         Address address = other.id().address();
         Instant now = Instant.ofEpochMilli(System.currentTimeMillis());
         try {
-            List<Member> theirs = new NodeReader(running.config()).members(address);
+            List<Member> theirs =
+                    new NodeClient(NodeAccess.inspect(running).config()).members(address);
             List<Difference> all = compare(running, theirs);
             List<Difference> first = all.stream().limit(MAX_DIFFERENCES).toList();
             return new DifferencesDescriptor(
@@ -140,6 +142,6 @@ public record DifferencesDescriptor(
                 known.id().address().toString(),
                 here == null ? null : StateDescriptor.of(here),
                 there == null ? null : StateDescriptor.of(there),
-                running.diagnostics().explain(known.id().address()).status().since());
+                NodeAccess.inspect(running).explain(known.id().address()).status().since());
     }
 }

@@ -2,10 +2,11 @@ package io.gossipdiscovery.spring.internal.actuator;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.diagnostics.Problem;
-import io.gossipdiscovery.diagnostics.SettingsComparison;
+import io.gossipdiscovery.internal.shared.diagnostics.SettingsComparison;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
+import io.gossipdiscovery.internal.shared.node.PrometheusTargets;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
-import io.gossipdiscovery.spi.node.PrometheusTargets;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.EventDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.FiguresDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.InstanceDescriptor;
@@ -119,7 +120,7 @@ public final class GossipEndpoint {
                                 address(running, member)
                                         .flatMap(
                                                 address ->
-                                                        running.diagnostics()
+                                                        NodeAccess.inspect(running)
                                                                 .explain(address)
                                                                 .member())
                                         .map(found -> DifferencesDescriptor.read(running, found)))
@@ -130,18 +131,18 @@ public final class GossipEndpoint {
             GossipDiscovery running, @Nullable String lastVersion, boolean comparesSettings) {
         SettingsComparison settings =
                 comparesSettings
-                        ? running.diagnostics().compareSettings(ANSWER_TIMEOUT).join()
+                        ? NodeAccess.inspect(running).compareSettings(ANSWER_TIMEOUT).join()
                         : null;
         // Read the version first, so that the reported data is never older than the version.
         String changes =
                 Long.toString(running.self().generation(), Character.MAX_RADIX)
                         + "-"
-                        + running.diagnostics().changes();
+                        + NodeAccess.inspect(running).changes();
         ClusterDescriber describer = describer(running);
         String version = changes + "-" + describer.version();
         Instant now = Instant.ofEpochMilli(System.currentTimeMillis());
         SelfDescriptor self = SelfDescriptor.of(running);
-        String cluster = node.config().cluster();
+        String cluster = node.cluster();
         List<Problem> problems = running.diagnostics().problems();
         List<FiguresDescriptor> calls = describer.figures();
         if (version.equals(lastVersion)) {
@@ -161,7 +162,7 @@ public final class GossipEndpoint {
                 services,
                 describer.absent(services),
                 describer.sites(),
-                EventDescriptor.listOf(running.diagnostics().history()),
+                EventDescriptor.listOf(NodeAccess.inspect(running).history()),
                 running.diagnostics().counters(),
                 calls,
                 settings);
@@ -190,7 +191,7 @@ public final class GossipEndpoint {
 
     private Optional<ExplanationDescriptor> explainMember(GossipDiscovery running, String name) {
         return address(running, name)
-                .map(running.diagnostics()::explain)
+                .map(NodeAccess.inspect(running)::explain)
                 .filter(found -> found.member().isPresent() || !found.steps().isEmpty())
                 .map(
                         found ->
@@ -203,13 +204,14 @@ public final class GossipEndpoint {
 
     private static Optional<ExplanationDescriptor> explainEnded(
             GossipDiscovery running, String name) {
-        return running.diagnostics().endedInstances().stream()
+        return NodeAccess.inspect(running).endedInstances().stream()
                 .filter(it -> it.instance().id().equals(name) || it.instance().name().equals(name))
                 .reduce((earlier, later) -> later)
                 .map(
                         it ->
                                 ExplanationDescriptor.of(
-                                        it, running.diagnostics().explain(it.node().address())));
+                                        it,
+                                        NodeAccess.inspect(running).explain(it.node().address())));
     }
 
     private ClusterDescriber describer(GossipDiscovery running) {

@@ -3,9 +3,10 @@ package io.gossipdiscovery.spring.internal.actuator;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.Site;
-import io.gossipdiscovery.diagnostics.EncryptionStatus;
 import io.gossipdiscovery.diagnostics.Problem;
-import io.gossipdiscovery.diagnostics.SeedLookup;
+import io.gossipdiscovery.internal.shared.diagnostics.EncryptionStatus;
+import io.gossipdiscovery.internal.shared.diagnostics.SeedLookup;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
@@ -52,7 +53,7 @@ public final class GossipHealthIndicator implements HealthIndicator {
 
     private Health health(GossipDiscovery running) {
         List<Member> members = running.members();
-        EncryptionStatus encryption = running.diagnostics().encryption();
+        EncryptionStatus encryption = NodeAccess.inspect(running).encryption();
         Health.Builder health =
                 running.diagnostics()
                         .failure()
@@ -71,15 +72,15 @@ public final class GossipHealthIndicator implements HealthIndicator {
                         "problems",
                         running.diagnostics().problems().stream().map(Problem::text).toList())
                 .withDetail("self", running.self().toString())
-                .withDetail("cluster", node.config().cluster())
+                .withDetail("cluster", node.cluster())
                 .withDetail("peers", peers(running, members))
                 .withDetail("members", countByStatus(members))
                 .withDetail("localHealth", running.diagnostics().localHealth())
                 .withDetail("isolated", running.diagnostics().isIsolated())
                 .withDetail("unreached", running.diagnostics().isUnreached())
                 .withDetail("unreachableInstances", unreachable(running))
-                .withDetail("seeds", node.config().seeds())
-                .withDetail("failingSeeds", failures(running.diagnostics().seeds()))
+                .withDetail("seeds", NodeAccess.inspect(running).config().seeds())
+                .withDetail("failingSeeds", failures(NodeAccess.inspect(running).seeds()))
                 .withDetail("encryption", Encryption.of(running).name().toLowerCase(Locale.ROOT))
                 .withDetail("keys", encryption.keys())
                 .withDetail(

@@ -26,6 +26,6 @@ public final class GossipInfoContributor implements InfoContributor {
                                                 "id",
                                                 running.self().toString(),
                                                 "cluster",
-                                                node.config().cluster())));
+                                                node.cluster())));
     }
 }

@@ -2,11 +2,12 @@ package io.gossipdiscovery.spring.internal.actuator;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
+import io.gossipdiscovery.internal.shared.node.NodeReports;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.ServiceName;
-import io.gossipdiscovery.spi.node.NodeReports;
 import io.gossipdiscovery.spring.internal.actuator.SelfDescriptor.Encryption;
 import io.gossipdiscovery.spring.internal.discovery.ServiceCaller;
 import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
@@ -80,7 +81,7 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
         called.put(service, caller);
         updateSites();
         for (boolean isSlow : List.of(false, true)) {
-            gauge("gossip.avoided.instances", running -> countAvoided(caller, isSlow))
+            gauge("gossip.outlier.instances", running -> countAvoided(caller, isSlow))
                     .tags(SERVICE, service, "reason", isSlow ? "slow" : "failing")
                     .description(
                             "Instances that answer this application worse than their siblings, beyond"
@@ -88,9 +89,9 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
                     .register(registry);
         }
         return Gauge.builder("gossip.callable.instances", client, it -> countCallable(service, it))
-                .tags(CLUSTER, node.config().cluster(), SERVICE, service)
+                .tags(CLUSTER, node.cluster(), SERVICE, service)
                 .description(
-                        "Instances that this application can call without fail-over, for each service it has called")
+                        "Instances that this application can call without failover, for each service it has called")
                 .register(registry);
     }
 
@@ -189,7 +190,7 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
                     .description("Bytes received from other nodes")
                     .register(registry);
         }
-        counter("gossip.cpu.time", running -> running.diagnostics().cpuTime().toNanos() / 1e9)
+        counter("gossip.cpu.time", running -> NodeAccess.inspect(running).cpuTime().toNanos() / 1e9)
                 .baseUnit("seconds")
                 .description("CPU time of the thread that runs the protocol")
                 .register(registry);
@@ -215,8 +216,7 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
 
     /** Builds a gauge that is 0 while the node is not running. */
     private Gauge.Builder<GossipNode> gauge(String name, ToDoubleFunction<GossipDiscovery> value) {
-        return Gauge.builder(name, node, valueIfRunning(value))
-                .tag(CLUSTER, node.config().cluster());
+        return Gauge.builder(name, node, valueIfRunning(value)).tag(CLUSTER, node.cluster());
     }
 
     private FunctionCounter.Builder<GossipNode> counter(String name, String counter) {
@@ -226,7 +226,7 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
     private FunctionCounter.Builder<GossipNode> counter(
             String name, ToDoubleFunction<GossipDiscovery> value) {
         return FunctionCounter.builder(name, node, valueIfRunning(value))
-                .tag(CLUSTER, node.config().cluster());
+                .tag(CLUSTER, node.cluster());
     }
 
     private static ToDoubleFunction<GossipNode> valueIfRunning(
@@ -234,7 +234,7 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
         return node -> node.running().map(value::applyAsDouble).orElse(0.0);
     }
 
-    /** Counts imports only for a name with a site, so that fail-over hides no outage. */
+    /** Counts imports only for a name with a site, so that failover hides no outage. */
     private static long countCallable(String service, DiscoveryClient client) {
         boolean namesSite = ServiceName.parse(service).site().isPresent();
         return client.getInstances(service).stream()

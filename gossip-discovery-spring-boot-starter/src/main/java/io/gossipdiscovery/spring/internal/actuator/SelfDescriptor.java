@@ -1,12 +1,13 @@
 package io.gossipdiscovery.spring.internal.actuator;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.diagnostics.EncryptionStatus;
-import io.gossipdiscovery.diagnostics.NodeActivity;
-import io.gossipdiscovery.diagnostics.NodeActivity.Minute;
-import io.gossipdiscovery.diagnostics.NodeActivity.RejectedSender;
-import io.gossipdiscovery.diagnostics.SeedLookup;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.diagnostics.EncryptionStatus;
+import io.gossipdiscovery.internal.shared.diagnostics.NodeActivity;
+import io.gossipdiscovery.internal.shared.diagnostics.NodeActivity.Minute;
+import io.gossipdiscovery.internal.shared.diagnostics.NodeActivity.RejectedSender;
+import io.gossipdiscovery.internal.shared.diagnostics.SeedLookup;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.ProblemKind;
@@ -65,7 +66,7 @@ public record SelfDescriptor(
                     .anyMatch(it -> it.kind() == ProblemKind.BRIDGE_OPEN)) {
                 return UNPROTECTED;
             }
-            EncryptionStatus status = running.diagnostics().encryption();
+            EncryptionStatus status = NodeAccess.inspect(running).encryption();
             if (!status.acceptsPlain()) {
                 return ON;
             }
@@ -80,12 +81,12 @@ public record SelfDescriptor(
      */
     public record Detection(
             @Nullable String preset, long avoidedAfterMillis, long removedAfterMillis) {
-        private static final Map<String, GossipConfig> PRESETS =
+        private static final Map<String, NodeConfig> PRESETS =
                 Map.of(
-                        "LOCAL", GossipConfig.local(),
-                        "LAN", GossipConfig.lan());
+                        "LOCAL", NodeConfig.local(),
+                        "LAN", NodeConfig.lan());
 
-        static Detection of(GossipConfig config) {
+        static Detection of(NodeConfig config) {
             Duration avoided =
                     config.probe()
                             .interval()
@@ -149,7 +150,7 @@ public record SelfDescriptor(
 
     static SelfDescriptor of(GossipDiscovery running) {
         Member self = running.members().get(0);
-        NodeActivity activity = running.diagnostics().activity();
+        NodeActivity activity = NodeAccess.inspect(running).activity();
         return new SelfDescriptor(
                 self.name(),
                 self.id().address().toString(),
@@ -165,8 +166,8 @@ public record SelfDescriptor(
                         .map(uri -> uri.getAuthority())
                         .toList(),
                 Encryption.of(running),
-                Detection.of(running.config()),
-                running.diagnostics().seeds().stream().map(SeedDescriptor::of).toList(),
+                Detection.of(NodeAccess.inspect(running).config()),
+                NodeAccess.inspect(running).seeds().stream().map(SeedDescriptor::of).toList(),
                 activity.rejections(),
                 Minutes.of(activity.minutes()));
     }

@@ -1,10 +1,10 @@
 package io.gossipdiscovery.spring.internal.actuator;
 
-import io.gossipdiscovery.diagnostics.EndedInstance;
-import io.gossipdiscovery.model.FailureEvidence;
+import io.gossipdiscovery.internal.shared.diagnostics.EndedInstance;
+import io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.FiguresDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.InstanceDescriptor;
-import io.gossipdiscovery.spring.internal.actuator.SitesDescriptor.FailOverDescriptor;
+import io.gossipdiscovery.spring.internal.actuator.SitesDescriptor.FailoverDescriptor;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
@@ -22,7 +22,7 @@ import java.util.List;
  * @param calls what this application has seen of them, and why some get fewer calls
  * @param ended the latest instances that ended in the last hour, latest first
  * @param similar for a service that is UNKNOWN, known services with a similar name
- * @param failOver which calls leave this site; null if none do
+ * @param failover which calls leave this site; null if none do
  * @param remote the instances of other sites to which the service can fail over; null if there are
  *     none, and in the list of absent services
  */
@@ -35,7 +35,7 @@ public record ServiceDescriptor(
         List<FiguresDescriptor> calls,
         List<EndDescriptor> ended,
         List<String> similar,
-        @Nullable FailOverDescriptor failOver,
+        @Nullable FailoverDescriptor failover,
         @Nullable List<InstanceDescriptor> remote)
         implements OperationResponseBody {
 

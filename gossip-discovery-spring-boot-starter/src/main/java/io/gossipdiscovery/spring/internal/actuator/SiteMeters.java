@@ -98,7 +98,7 @@ public final class SiteMeters {
     }
 
     private static double share(ServiceCaller caller, Catalog catalog) {
-        return caller.failOver(catalog, System.nanoTime()).stream()
+        return caller.failover(catalog, System.nanoTime()).stream()
                 .flatMap(it -> it.shares().values().stream())
                 .mapToDouble(it -> it)
                 .sum();
@@ -125,6 +125,6 @@ public final class SiteMeters {
 
     private Gauge.Builder<GossipNode> gauge(String meter, ToDoubleFunction<Catalog> value) {
         return Gauge.builder(meter, node, it -> value.applyAsDouble(it.catalog()))
-                .tag("gossip.cluster", node.config().cluster());
+                .tag("gossip.cluster", node.cluster());
     }
 }

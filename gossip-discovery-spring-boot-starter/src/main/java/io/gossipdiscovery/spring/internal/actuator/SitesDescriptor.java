@@ -27,14 +27,14 @@ import java.util.function.Predicate;
  * there may be thousands.
  *
  * @param home the name of this site
- * @param others in the order of fail-over
- * @param failOvers by service, for those whose calls leave this site now
+ * @param others in the order of failover
+ * @param failovers by service, for those whose calls leave this site now
  */
 public record SitesDescriptor(
         String home,
         int homeWeight,
         List<SiteDescriptor> others,
-        Map<String, FailOverDescriptor> failOvers) {
+        Map<String, FailoverDescriptor> failovers) {
 
     /**
      * Returns null if this site has no link node.
@@ -48,10 +48,10 @@ public record SitesDescriptor(
         }
         Map<NodeId, String> names = new HashMap<>();
         members.forEach(it -> names.put(it.id(), it.name()));
-        Map<String, FailOverDescriptor> failOvers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        Map<String, FailoverDescriptor> failovers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         for (String service : catalog.services()) {
-            FailOverDescriptor.of(routes.apply(service))
-                    .ifPresent(it -> failOvers.put(service, it));
+            FailoverDescriptor.of(routes.apply(service))
+                    .ifPresent(it -> failovers.put(service, it));
         }
         return new SitesDescriptor(
                 catalog.home().get(),
@@ -59,7 +59,7 @@ public record SitesDescriptor(
                 catalog.sites().stream()
                         .map(it -> SiteDescriptor.of(it, catalog, names, routes))
                         .toList(),
-                failOvers);
+                failovers);
     }
 
     /**
@@ -118,13 +118,13 @@ public record SitesDescriptor(
      * The imports of one service. An ingress counts as the instances behind it.
      *
      * @param name such as {@code orders--us}
-     * @param failOver whether they also serve the plain name. Then {@code leftOut} is about the
+     * @param failover whether they also serve the plain name. Then {@code leftOut} is about the
      *     calls to that name
      * @param leftOut how many of the instances get no calls from this application, by reason
      */
     public record ImportDescriptor(
             String name,
-            boolean failOver,
+            boolean failover,
             boolean ingress,
             long instances,
             Map<Reason, Long> leftOut) {
@@ -135,8 +135,8 @@ public record SitesDescriptor(
             Route route = routes.apply(failsOver ? first.service() : name);
             Map<Reason, Long> leftOut = new TreeMap<>();
             Map<CatalogEntry, Reason> reasons = failsOver ? route.remoteLeftOut() : route.leftOut();
-            // A route without fail-over has no reasons for remote instances.
-            Reason otherwise = failsOver && route.failOver().isEmpty() ? Reason.STANDBY : null;
+            // A route without failover has no reasons for remote instances.
+            Reason otherwise = failsOver && route.failover().isEmpty() ? Reason.STANDBY : null;
             for (CatalogEntry entry : all) {
                 Optional.ofNullable(reasons.getOrDefault(entry, otherwise))
                         .ifPresent(
@@ -163,14 +163,14 @@ public record SitesDescriptor(
      * @param shares the part of the calls that each other site gets, up to 1
      * @param lastResort whether even these instances are in doubt, for example in a silent site
      */
-    public record FailOverDescriptor(
+    public record FailoverDescriptor(
             String text, int here, int needed, Map<String, Double> shares, boolean lastResort) {
         /** Returns empty if no call leaves this site. */
-        public static Optional<FailOverDescriptor> of(Route route) {
-            return route.failOver()
+        public static Optional<FailoverDescriptor> of(Route route) {
+            return route.failover()
                     .map(
                             it ->
-                                    new FailOverDescriptor(
+                                    new FailoverDescriptor(
                                             it.text(),
                                             it.here(),
                                             it.needed(),

@@ -43,7 +43,7 @@ public final class ConfigImportListener implements ApplicationListener<Applicati
         private static Function create(ConfigurableBootstrapContext bootstrap, Function other) {
             PropertyResolver settings =
                     Objects.requireNonNull(bootstrap.get(PropertyResolver.class));
-            // Such a test gets a cluster of its own, but only after this look-up.
+            // Such a test gets a cluster of its own, but only after this lookup.
             boolean isIsolated =
                     TestIsolation.isInTest()
                             && settings.get(PREFIX + ".cluster", String.class, "").isEmpty();
@@ -52,8 +52,8 @@ public final class ConfigImportListener implements ApplicationListener<Applicati
                     || !settings.get("spring.cloud.discovery.enabled", Boolean.class, true)) {
                 return other;
             }
-            ConfigServerLookUp lookUp =
-                    new ConfigServerLookUp(
+            ConfigServerLookup lookUp =
+                    new ConfigServerLookup(
                             () ->
                                     settings.resolveOrCreateConfigurationProperties(
                                             PREFIX, GossipDiscoveryProperties.class),

@@ -3,7 +3,7 @@ package io.gossipdiscovery.spring.internal.discovery;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.routing.Caller;
 import io.gossipdiscovery.routing.Candidate;
-import io.gossipdiscovery.routing.FailOver;
+import io.gossipdiscovery.routing.Failover;
 import io.gossipdiscovery.routing.Priority;
 import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.routing.Router;
@@ -228,7 +228,7 @@ public final class ServiceCaller {
     }
 
     /** Returns the calls that go to other sites, whichever registry lists the local instances. */
-    public Optional<FailOver> failOver(Catalog catalog, long nowNanos) {
-        return caller.explain(route(catalog, nowNanos), nowNanos).failOver();
+    public Optional<Failover> failover(Catalog catalog, long nowNanos) {
+        return caller.explain(route(catalog, nowNanos), nowNanos).failover();
     }
 }

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.internal.events;
 
+import io.gossipdiscovery.internal.shared.Printable;
 import io.gossipdiscovery.messaging.Answers;
 import io.gossipdiscovery.messaging.EventQueue;
 import io.gossipdiscovery.messaging.EventsLost;
@@ -7,7 +8,6 @@ import io.gossipdiscovery.messaging.Messaging;
 import io.gossipdiscovery.messaging.UserEvent;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.Subscription;
-import io.gossipdiscovery.spi.Printable;
 import io.gossipdiscovery.spring.events.GossipEvents;
 import io.gossipdiscovery.spring.events.QuestionHandler;
 import io.gossipdiscovery.spring.node.GossipNode;

@@ -3,8 +3,9 @@ package io.gossipdiscovery.spring.internal.loadbalancer;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.diagnostics.HistoryEntry;
-import io.gossipdiscovery.diagnostics.HistoryEntry.Kind;
+import io.gossipdiscovery.internal.shared.diagnostics.HistoryEntry;
+import io.gossipdiscovery.internal.shared.diagnostics.HistoryEntry.Kind;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.routing.Caller;
 import io.gossipdiscovery.routing.CallerEvent;
 import io.gossipdiscovery.routing.ConnectionFailure;
@@ -97,7 +98,7 @@ public final class CallLog {
                                                         addToHistory(
                                                                 running,
                                                                 it,
-                                                                Kind.AVOIDED,
+                                                                Kind.OUTLIER,
                                                                 event.text())));
             }
             case OUTLIER_CLEARED ->
@@ -130,7 +131,7 @@ public final class CallLog {
         if (entry.site().isEmpty()) {
             running.checkNow(entry.node().address());
             if (failure != ConnectionFailure.TIMED_OUT) {
-                running.diagnostics().reportUnreachable(entry.node(), entry.instance());
+                NodeAccess.inspect(running).reportUnreachable(entry.node(), entry.instance());
             }
         }
     }
@@ -140,7 +141,7 @@ public final class CallLog {
         Instant now = Instant.ofEpochMilli(System.currentTimeMillis());
         EventMember.of(running, entry)
                 .map(member -> new HistoryEntry(now, kind, member).withDetail(detail))
-                .ifPresent(running.diagnostics()::addToHistory);
+                .ifPresent(NodeAccess.inspect(running)::addToHistory);
     }
 
     /** If an instance has not answered in time, its process may be frozen. A probe finds out. */
@@ -159,7 +160,7 @@ public final class CallLog {
     /** Returns empty if the instance has gone, or comes from another registry. */
     private Optional<CatalogEntry> find(Target target) {
         Catalog catalog = node.catalog();
-        return Stream.of(catalog.all(service), catalog.lost(service), catalog.remote(service))
+        return Stream.of(catalog.all(service), catalog.dead(service), catalog.remote(service))
                 .flatMap(List::stream)
                 .filter(entry -> Target.of(entry.instance()).equals(target))
                 .findFirst();

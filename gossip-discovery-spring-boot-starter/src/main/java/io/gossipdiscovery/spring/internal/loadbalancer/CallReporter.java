@@ -39,26 +39,26 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
     private final Caller<ServiceInstance> caller;
     private final ConnectionCheck check;
     private final CallLog log;
-    private final @Nullable Resender resender;
+    private final @Nullable ConnectRetry connectRetry;
     private final LoadBalancerClientFactory loadBalancers;
     private final RunningCalls running = new RunningCalls();
 
     /**
      * Creates the reporter for one service.
      *
-     * @param resender null if no request is sent again
+     * @param connectRetry null if no request is sent again
      */
     public CallReporter(
             ServiceCaller service,
             ConnectionCheck check,
             CallLog log,
-            @Nullable Resender resender,
+            @Nullable ConnectRetry connectRetry,
             LoadBalancerClientFactory loadBalancers) {
         this.service = service;
         this.caller = service.caller();
         this.check = check;
         this.log = log;
-        this.resender = resender;
+        this.connectRetry = connectRetry;
         this.loadBalancers = loadBalancers;
     }
 
@@ -172,9 +172,9 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         call.end(failure, now);
         follow(now);
         boolean hasSpringRetry = request.getContext() instanceof RetryableRequestContext;
-        if (resender != null && failure != ConnectionFailure.BROKEN && !hasSpringRetry) {
+        if (connectRetry != null && failure != ConnectionFailure.BROKEN && !hasSpringRetry) {
             Target failed = service.targetOf(called);
-            resender.addFailedConnection(exception, failed);
+            connectRetry.addFailedConnection(exception, failed);
         }
     }
 

@@ -1,9 +1,9 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
+import io.gossipdiscovery.internal.shared.TcpProbe;
 import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.routing.ConnectionFailure;
 import io.gossipdiscovery.routing.Target;
-import io.gossipdiscovery.spi.TcpProbe;
 import io.gossipdiscovery.spring.spi.CallSecurity;
 
 import org.jspecify.annotations.Nullable;

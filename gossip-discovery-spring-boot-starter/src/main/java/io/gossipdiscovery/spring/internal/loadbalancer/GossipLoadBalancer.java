@@ -38,7 +38,7 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
     /** The application's suppliers, without the outer ones whose work the caller does itself. */
     private final ServiceInstanceListSupplier rules;
 
-    /** Null until a look-up has shown that there are no rules, and only our client behind them. */
+    /** Null until a lookup has shown that there are no rules, and only our client behind them. */
     private volatile @Nullable Mono<Void> updateWithoutRules;
 
     /** One choice, and what is known about its request. */
@@ -75,7 +75,7 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
     @Override
     @SuppressWarnings("rawtypes")
     public Flux<List<ServiceInstance>> get(Request request) {
-        Target resent = Resender.failedTarget();
+        Target resent = ConnectRetry.failedTarget();
         return Mono.deferContextual(context -> choose(question(request, resent, context))).flux();
     }
 

@@ -33,7 +33,7 @@ import java.util.function.Supplier;
 
 /**
  * Makes the discovery clients from which the suppliers of one service get their instances. Each
- * look-up brings the caller up to date, and returns one of its {@linkplain Offer offers}.
+ * lookup brings the caller up to date, and returns one of its {@linkplain Offer offers}.
  * Thread-safe.
  */
 public final class InstanceLookup {
@@ -51,7 +51,7 @@ public final class InstanceLookup {
      */
     private final Set<Query> widerQueries = ConcurrentHashMap.newKeySet();
 
-    /** What the load balancer wants from one look-up. */
+    /** What the load balancer wants from one lookup. */
     static final class Query {
         final Offer offer;
         final boolean staysInSite;
@@ -69,7 +69,7 @@ public final class InstanceLookup {
     }
 
     /**
-     * Creates the look-up for one service.
+     * Creates the lookup for one service.
      *
      * @param merger null unless an extension merges the list of another registry
      * @param cacheTime how long the load balancer keeps the list of another registry

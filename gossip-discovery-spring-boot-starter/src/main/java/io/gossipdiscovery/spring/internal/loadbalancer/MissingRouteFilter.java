@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.discovery.ServiceCaller;
 import io.gossipdiscovery.spring.node.GossipNode;
@@ -74,7 +75,7 @@ public final class MissingRouteFilter implements WebFilter {
     private Optional<String> knownService(String name) {
         Stream<String> ended =
                 node.running().stream()
-                        .flatMap(it -> it.diagnostics().endedInstances().stream())
+                        .flatMap(it -> NodeAccess.inspect(it).endedInstances().stream())
                         .map(it -> it.instance().service());
         return routing.caller(name)
                 .map(ServiceCaller::service)

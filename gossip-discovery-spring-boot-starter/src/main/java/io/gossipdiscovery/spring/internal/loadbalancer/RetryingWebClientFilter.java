@@ -1,10 +1,11 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
+import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.reactive.LoadBalancerClientRequestTransformer;
-import org.springframework.cloud.client.loadbalancer.reactive.LoadBalancerRetryPolicy;
 import org.springframework.cloud.client.loadbalancer.reactive.ReactiveLoadBalancer;
-import org.springframework.cloud.client.loadbalancer.reactive.RetryableLoadBalancerExchangeFilterFunction;
+import org.springframework.cloud.client.loadbalancer.reactive.ReactorLoadBalancerExchangeFilterFunction;
+import org.springframework.web.reactive.function.BodyInserters;
 import org.springframework.web.reactive.function.client.ClientRequest;
 import org.springframework.web.reactive.function.client.ClientResponse;
 import org.springframework.web.reactive.function.client.ExchangeFunction;
@@ -14,20 +15,36 @@ import reactor.core.publisher.Mono;
 import java.util.List;
 
 /**
- * Reports the cancellations of a {@code WebClient} that has Spring Cloud LoadBalancer's own retry.
+ * Gives {@code WebClient} the retry of the {@link ConnectRetry}, and reports cancellations.
  *
  * <p>The class is not final, because the module for verified names wraps it in a proxy.
  */
-public class RetryingWebClientFilter extends RetryableLoadBalancerExchangeFilterFunction {
+public class RetryingWebClientFilter extends ReactorLoadBalancerExchangeFilterFunction {
+    private final @Nullable ConnectRetry connectRetry;
+
+    /**
+     * Creates the filter for all load-balanced clients of an application.
+     *
+     * @param connectRetry null if no request is sent again
+     */
     public RetryingWebClientFilter(
-            LoadBalancerRetryPolicy.Factory policies,
             ReactiveLoadBalancer.Factory<ServiceInstance> loadBalancers,
-            List<LoadBalancerClientRequestTransformer> transformers) {
-        super(policies, loadBalancers, transformers);
+            List<LoadBalancerClientRequestTransformer> transformers,
+            @Nullable ConnectRetry connectRetry) {
+        super(loadBalancers, transformers);
+        this.connectRetry = connectRetry;
     }
 
     @Override
     public Mono<ClientResponse> filter(ClientRequest request, ExchangeFunction next) {
-        return WebClientAttempt.of(List.of(), () -> super.filter(request, next));
+        if (connectRetry == null) {
+            return WebClientAttempt.of(List.of(), () -> super.filter(request, next));
+        }
+        // A body may be a stream that can be read only once.
+        boolean mayRepeat =
+                ConnectRetry.isSafe(request.method().name())
+                        && request.body() == BodyInserters.empty();
+        return connectRetry.send(
+                mayRepeat, tried -> WebClientAttempt.of(tried, () -> super.filter(request, next)));
     }
 }

@@ -10,7 +10,8 @@
  *       checks that the caller asks for with {@code ConnectionCheck}, and gives its events to
  *       {@code CallLog}.
  *   <li>Safe requests that could not connect go to another instance. The {@code Resending} classes
- *       do that: for clients with {@code Resender}, and for gateways with {@code GatewayAttempts}.
+ *       do that: for clients with {@code ConnectRetry}, and for gateways with {@code
+ *       GatewayAttempts}.
  *   <li>{@code FailoverHeader} keeps calls from circling between sites.
  * </ul>
  */

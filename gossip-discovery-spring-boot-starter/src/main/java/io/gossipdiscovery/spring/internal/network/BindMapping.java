@@ -2,12 +2,12 @@ package io.gossipdiscovery.spring.internal.network;
 
 import static io.gossipdiscovery.spring.spi.InvalidGossipPropertyException.checked;
 
-import io.gossipdiscovery.config.BindConfig;
-import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.config.SecurityMode;
+import io.gossipdiscovery.internal.shared.config.BindConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.config.SecurityMode;
+import io.gossipdiscovery.internal.shared.node.ClusterKeys;
+import io.gossipdiscovery.internal.shared.node.ThisMachine;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.spi.node.ClusterKeys;
-import io.gossipdiscovery.spi.node.ThisMachine;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 
@@ -73,7 +73,7 @@ public final class BindMapping {
         return checked(
                 isAdvertisedPort ? "gossip.discovery.bind.port" : "gossip.discovery.advertise.port",
                 () ->
-                        GossipConfig.lan()
+                        NodeConfig.lan()
                                 .bind()
                                 .withAddress(bound.host())
                                 .withPorts(

@@ -3,10 +3,10 @@ package io.gossipdiscovery.spring.internal.node;
 import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.PREFIX;
 import static io.gossipdiscovery.spring.spi.InvalidGossipPropertyException.checked;
 
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.node.SeedLists;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeMetadata;
-import io.gossipdiscovery.spi.node.SeedLists;
 import io.gossipdiscovery.spring.internal.network.BindMapping;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.Preset;
@@ -36,7 +36,7 @@ public final class ConfigMapping {
      * Converts the Spring properties to the configuration of a node. Uses the defaults of {@code
      * spring.cloud.inetutils}, the settings for choosing a network interface.
      */
-    public static GossipConfig toConfig(GossipDiscoveryProperties properties) {
+    public static NodeConfig toConfig(GossipDiscoveryProperties properties) {
         return toConfig(properties, new InetUtilsProperties());
     }
 
@@ -45,7 +45,7 @@ public final class ConfigMapping {
      *
      * @throws InvalidGossipPropertyException if a setting is invalid
      */
-    public static GossipConfig toConfig(
+    public static NodeConfig toConfig(
             GossipDiscoveryProperties properties, InetUtilsProperties inetUtils) {
         requireNotNegative(PREFIX + ".join.timeout", properties.join().waitingTime());
         requireNotNegative(PREFIX + ".shutdown.drain", properties.shutdown().drain());
@@ -54,10 +54,9 @@ public final class ConfigMapping {
                 PREFIX + ".load-balancer.ejection-time", properties.loadBalancer().ejectionTime());
 
         requireUsable(properties.registration());
-        GossipConfig preset =
-                preset(properties.preset(), BindMapping.bound(properties).isLoopback());
+        NodeConfig preset = preset(properties.preset(), BindMapping.bound(properties).isLoopback());
         List<String> seeds = seeds(properties);
-        GossipConfig config =
+        NodeConfig config =
                 checked(PREFIX + ".cluster", () -> preset.cluster(properties.cluster()))
                         .seeds(seeds)
                         .bind(BindMapping.toConfig(properties, seeds, inetUtils))
@@ -71,23 +70,21 @@ public final class ConfigMapping {
         return config;
     }
 
-    /** Converts only the settings that a {@code NodeReader} needs: cluster, seeds and keys. */
-    public static GossipConfig toReaderConfig(GossipDiscoveryProperties properties) {
-        GossipConfig config =
-                checked(
-                                PREFIX + ".cluster",
-                                () -> GossipConfig.local().cluster(properties.cluster()))
+    /** Converts only the settings that a {@code NodeClient} needs: cluster, seeds and keys. */
+    public static NodeConfig toReaderConfig(GossipDiscoveryProperties properties) {
+        NodeConfig config =
+                checked(PREFIX + ".cluster", () -> NodeConfig.local().cluster(properties.cluster()))
                         .seeds(seeds(properties))
                         .security(SecurityMapping.toConfig(properties.security()));
         SecurityMapping.requireValidKeys(config);
         return config;
     }
 
-    private static GossipConfig preset(Preset preset, boolean isLoopback) {
+    private static NodeConfig preset(Preset preset, boolean isLoopback) {
         return switch (preset) {
-            case AUTO -> isLoopback ? GossipConfig.local() : GossipConfig.lan();
-            case LOCAL -> GossipConfig.local();
-            case LAN -> GossipConfig.lan();
+            case AUTO -> isLoopback ? NodeConfig.local() : NodeConfig.lan();
+            case LOCAL -> NodeConfig.local();
+            case LAN -> NodeConfig.lan();
         };
     }
 

@@ -2,7 +2,7 @@ package io.gossipdiscovery.spring.internal.node;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.spi.Printable;
+import io.gossipdiscovery.internal.shared.Printable;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -20,8 +20,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
- * Lets look-ups wait until a node that has just started knows what its seeds know. The time limit
- * counts once from the start of the node, however many look-ups there are. Thread-safe.
+ * Lets lookups wait until a node that has just started knows what its seeds know. The time limit
+ * counts once from the start of the node, however many lookups there are. Thread-safe.
  */
 public final class FirstView {
     /** The time limit if {@code join.timeout} is shorter. */
@@ -33,7 +33,7 @@ public final class FirstView {
     /** Maximum number of services that warnings name. Further services cause no warning. */
     private static final int MAX_WARNINGS = 64;
 
-    /** How often a waiting look-up checks whether it may continue. */
+    /** How often a waiting lookup checks whether it may continue. */
     public static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
     private static final boolean HAS_REACTOR =
@@ -54,7 +54,7 @@ public final class FirstView {
         this.joinTimeout = joinTimeout;
     }
 
-    /** Returns how long look-ups wait for a seed that does not answer. */
+    /** Returns how long lookups wait for a seed that does not answer. */
     public static Duration limit(Duration joinTimeout) {
         return joinTimeout.compareTo(MIN_WAIT) > 0 ? joinTimeout : MIN_WAIT;
     }
@@ -140,7 +140,7 @@ public final class FirstView {
                 service == null ? "all services" : "the service '" + Printable.of(service) + "'";
         if (node.isRunning() && warned.size() < MAX_WARNINGS && warned.add(what)) {
             log.warn(
-                    "A look-up of {} was answered before this node had learned the cluster from another node, so instances may be missing. {}",
+                    "A lookup of {} was answered before this node had learned the cluster from another node, so instances may be missing. {}",
                     what,
                     canBlock()
                             ? "If other nodes are running, check gossip.discovery.seeds. To wait longer, set gossip.discovery.join.timeout."

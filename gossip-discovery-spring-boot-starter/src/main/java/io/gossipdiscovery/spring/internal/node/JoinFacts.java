@@ -1,10 +1,11 @@
 package io.gossipdiscovery.spring.internal.node;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.internal.shared.TcpProbe;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
+import io.gossipdiscovery.internal.shared.node.SeedLists;
+import io.gossipdiscovery.internal.shared.node.ThisMachine;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.spi.TcpProbe;
-import io.gossipdiscovery.spi.node.SeedLists;
-import io.gossipdiscovery.spi.node.ThisMachine;
 import io.gossipdiscovery.spring.internal.node.JoinGate.ReadyNodes;
 
 import java.time.Duration;
@@ -39,7 +40,7 @@ record JoinFacts(GossipDiscovery node, List<String> readySeeds) implements JoinG
 
     @Override
     public boolean areSeedsUnknown() {
-        List<String> seeds = node.config().seeds();
+        List<String> seeds = NodeAccess.inspect(node).config().seeds();
         return !seeds.isEmpty() && SeedLists.lookUp(seeds).isEmpty();
     }
 
@@ -48,9 +49,9 @@ record JoinFacts(GossipDiscovery node, List<String> readySeeds) implements JoinG
         // The node's own answers can be 30 s old, so only those of SeedSource beans are used. They
         // come last.
         return Stream.concat(
-                        SeedLists.lookUp(node.config().seeds()).stream(),
-                        node.diagnostics().seeds().stream()
-                                .skip(node.config().seeds().size())
+                        SeedLists.lookUp(NodeAccess.inspect(node).config().seeds()).stream(),
+                        NodeAccess.inspect(node).seeds().stream()
+                                .skip(NodeAccess.inspect(node).config().seeds().size())
                                 .flatMap(it -> it.addresses().stream()))
                 .distinct()
                 .anyMatch(it -> !isSelf(it) && !isMember(it) && !refuses(it));
@@ -58,7 +59,7 @@ record JoinFacts(GossipDiscovery node, List<String> readySeeds) implements JoinG
 
     @Override
     public boolean isUnreachable() {
-        List<Address> reachedBy = node.diagnostics().reachedBy();
+        List<Address> reachedBy = NodeAccess.inspect(node).reachedBy();
         List<Address> ready =
                 SeedLists.lookUp(readySeeds).stream().filter(it -> !isSelf(it)).toList();
         if (reachedBy.stream().anyMatch(it -> ready.isEmpty() || ready.contains(it))

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.internal.node;
 
-import io.gossipdiscovery.config.BindConfig;
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.BindConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
 
 import org.springframework.cloud.commons.util.InetUtilsProperties;
@@ -23,19 +23,19 @@ public final class NodeSettings {
     }
 
     /** Returns the configuration for the first start. Not called if the application has its own. */
-    public GossipConfig first(GossipDiscoveryProperties properties) {
+    public NodeConfig first(GossipDiscoveryProperties properties) {
         isUsed = true;
         return ConfigMapping.toConfig(properties, inetUtils);
     }
 
     /** Returns the configuration for the next start. */
-    public GossipConfig next(GossipConfig first) {
+    public NodeConfig next(NodeConfig first) {
         boolean isAgain = hasStarted;
         hasStarted = true;
         if (!isUsed || !isAgain) {
             return first;
         }
-        GossipConfig now =
+        NodeConfig now =
                 ConfigMapping.toConfig(GossipDiscoveryProperties.current(environment), inetUtils);
         BindConfig ports = first.bind(); // may be a random port, if the usual ones are taken
         return now.bind(now.bind().withPorts(ports.firstPort(), ports.lastPort()));

@@ -2,9 +2,9 @@ package io.gossipdiscovery.spring.internal.node;
 
 import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.PREFIX;
 
-import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.config.SecurityConfig;
-import io.gossipdiscovery.spi.node.ClusterKeys;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.config.SecurityConfig;
+import io.gossipdiscovery.internal.shared.node.ClusterKeys;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 
@@ -26,7 +26,7 @@ final class SecurityMapping {
         return explained(
                 "security",
                 () ->
-                        GossipConfig.lan()
+                        NodeConfig.lan()
                                 .security()
                                 .withMode(set.mode())
                                 .withKeys(set.key())
@@ -34,7 +34,7 @@ final class SecurityMapping {
     }
 
     /** Reads the keys, so that the application does not start with an invalid one. */
-    static void requireValidKeys(GossipConfig config) {
+    static void requireValidKeys(NodeConfig config) {
         boolean isFile = !config.security().keyFile().isBlank();
         explained(isFile ? "security.key-file" : "security.key", () -> ClusterKeys.check(config));
     }

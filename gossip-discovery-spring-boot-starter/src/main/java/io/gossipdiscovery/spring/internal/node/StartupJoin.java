@@ -1,6 +1,7 @@
 package io.gossipdiscovery.spring.internal.node;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.spring.internal.node.JoinGate.Reason;
 import io.gossipdiscovery.spring.internal.settings.JoinProperties;
@@ -27,7 +28,7 @@ import java.util.concurrent.locks.LockSupport;
  * Holds back the readiness of a starting application until callers can find it. With {@code
  * join.timeout} or {@code join.required}, it first waits until this node has found a peer and knows
  * the services of all its peers. Then it waits for the {@link JoinGate}. Times count from the start
- * of the node, so an application whose look-ups have already waited does not wait again.
+ * of the node, so an application whose lookups have already waited does not wait again.
  *
  * <p>This {@link ApplicationRunner} runs first, so later runners can call services. The web server
  * already accepts requests, but Spring Boot reports readiness only after all runners.
@@ -133,7 +134,7 @@ public final class StartupJoin implements ApplicationRunner, Ordered {
         return List.of(
                 running.members().size(),
                 running.diagnostics().hasView(),
-                running.diagnostics().reachedBy().size());
+                NodeAccess.inspect(running).reachedBy().size());
     }
 
     private static boolean canWait(GossipDiscovery running) {
@@ -179,7 +180,7 @@ public final class StartupJoin implements ApplicationRunner, Ordered {
             throw new InvalidGossipPropertyException(
                     "gossip.discovery.join.required",
                     "is true, but this node found no other node of cluster '"
-                            + node.config().cluster()
+                            + node.cluster()
                             + "' within "
                             + millis
                             + " ms. Seeds: "

@@ -4,10 +4,10 @@ import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryPropert
 import static io.gossipdiscovery.spring.spi.InvalidGossipPropertyException.checked;
 
 import io.gossipdiscovery.catalog.Site;
+import io.gossipdiscovery.internal.shared.UrlParts;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
-import io.gossipdiscovery.spi.UrlParts;
 import io.gossipdiscovery.spring.internal.discovery.SpringMetadata;
 import io.gossipdiscovery.spring.internal.network.BindMapping;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;

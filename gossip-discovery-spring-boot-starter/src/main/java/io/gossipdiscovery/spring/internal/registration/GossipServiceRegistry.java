@@ -1,8 +1,8 @@
 package io.gossipdiscovery.spring.internal.registration;
 
+import io.gossipdiscovery.internal.shared.node.Instances;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
-import io.gossipdiscovery.spi.node.Instances;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
 

@@ -2,12 +2,12 @@ package io.gossipdiscovery.spring.internal.registration;
 
 import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.PREFIX;
 
-import io.gossipdiscovery.config.BindConfig;
+import io.gossipdiscovery.internal.shared.config.BindConfig;
+import io.gossipdiscovery.internal.shared.node.ThisMachine;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.spi.node.ThisMachine;
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
-import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
 import io.gossipdiscovery.spring.registration.RegistrationCustomizer;
 
@@ -32,7 +32,7 @@ public final class OwnInstance implements ApplicationListener<ContextRefreshedEv
     private static final Logger log = LoggerFactory.getLogger(OwnInstance.class);
 
     private final ApplicationContext context;
-    private final GossipNode node;
+    private final NodeLifecycle node;
     private final Supplier<List<RegistrationCustomizer>> customizers;
     private volatile @Nullable ApplicationContext management;
     private WebServer server = new WebServer(0, null, false, null);
@@ -51,7 +51,7 @@ public final class OwnInstance implements ApplicationListener<ContextRefreshedEv
 
     public OwnInstance(
             ApplicationContext context,
-            GossipNode node,
+            NodeLifecycle node,
             Supplier<List<RegistrationCustomizer>> customizers) {
         this.context = context;
         this.node = node;

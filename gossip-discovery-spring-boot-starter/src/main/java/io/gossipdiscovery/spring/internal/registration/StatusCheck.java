@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.internal.registration;
 
+import io.gossipdiscovery.internal.shared.BackgroundLog;
 import io.gossipdiscovery.model.InstanceStatus;
-import io.gossipdiscovery.spi.BackgroundLog;
 import io.gossipdiscovery.spring.internal.node.DaemonThreads;
 
 import org.jspecify.annotations.Nullable;

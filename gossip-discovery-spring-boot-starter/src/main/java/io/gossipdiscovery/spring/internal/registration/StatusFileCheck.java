@@ -2,8 +2,8 @@ package io.gossipdiscovery.spring.internal.registration;
 
 import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.PREFIX;
 
+import io.gossipdiscovery.internal.shared.BackgroundLog;
 import io.gossipdiscovery.model.InstanceStatus;
-import io.gossipdiscovery.spi.BackgroundLog;
 import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 
 import org.jspecify.annotations.Nullable;

@@ -26,7 +26,8 @@ public final class BridgePorts {
         APIS.stream()
                 .filter(api -> !port(environment, api).isEmpty())
                 .forEach(api -> set.add(PREFIX + api));
-        if (!set.isEmpty() && !ClassUtils.isPresent("io.gossipdiscovery.bridge.Bridge", null)) {
+        if (!set.isEmpty()
+                && !ClassUtils.isPresent("io.gossipdiscovery.bridge.internal.Bridge", null)) {
             throw new InvalidGossipPropertyException(
                     set.get(0),
                     "is set, but the application lacks the bridge",

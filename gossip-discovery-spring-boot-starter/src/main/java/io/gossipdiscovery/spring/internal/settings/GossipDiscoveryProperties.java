@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.internal.settings;
 
 import io.gossipdiscovery.config.DisseminationMode;
-import io.gossipdiscovery.config.SecurityMode;
+import io.gossipdiscovery.internal.shared.config.SecurityMode;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -136,7 +136,7 @@ public record GossipDiscoveryProperties(
         AUTO,
         /** All nodes run on one machine. */
         LOCAL,
-        /** Nodes run on several machines, in one data centre or in several regions. */
+        /** Nodes run on several machines, in one data center or in several regions. */
         LAN
     }
 
@@ -218,15 +218,15 @@ public record GossipDiscoveryProperties(
      * @param ejectionTime Longest time for which the load balancer ignores an instance to which it
      *     cannot connect. The instance returns earlier as soon as a check connects. 0 turns this
      *     off.
-     * @param resend Whether a GET, HEAD or OPTIONS request is sent to another instance, once, if
-     *     the client could not connect.
+     * @param retry Whether a GET, HEAD or OPTIONS request is sent to another instance, once, if the
+     *     client could not connect.
      * @param choice How an instance is chosen within a priority. 'adaptive' is round robin in which
      *     a failing or overloaded instance hands its turn to a better one. 'round-robin' never does
      *     that. A balancer that the application defines is used in both cases.
      */
     public record LoadBalancer(
             @DefaultValue("5m") Duration ejectionTime,
-            @DefaultValue("true") boolean resend,
+            @DefaultValue("true") boolean retry,
             @DefaultValue("adaptive") Choice choice) {}
 
     /** How the load balancer chooses among the instances that may get a call. */
@@ -247,56 +247,36 @@ public record GossipDiscoveryProperties(
      * @param timeout Minimum time to wait for the reply to one ping. If replies take long, a node
      *     waits two round trips, up to eight times this value. Default is 150 ms (local) or 200 ms
      *     (lan).
-     * @param attempts Number of pings in one probe. Default is 3.
-     * @param helpers Number of other members asked to ping a member that does not reply to this
-     *     node. Default is 3.
-     * @param healthCeiling Maximum factor by which a slow node extends its own timeouts. 1 disables
-     *     this. Default is 8.
      * @param lifelines Number of idle TCP connections kept open to other nodes. A broken connection
      *     reveals a crashed process at once. 0 disables them. Default is 3.
      */
     public record Probe(
-            @Nullable Duration interval,
-            @Nullable Duration timeout,
-            @Nullable Integer attempts,
-            @Nullable Integer helpers,
-            @Nullable Integer healthCeiling,
-            @Nullable Integer lifelines) {}
+            @Nullable Duration interval, @Nullable Duration timeout, @Nullable Integer lifelines) {}
 
     /**
      * A member that fails a probe is suspected, and is declared dead unless it replies in time.
      *
      * @param minimum Time until an unresponsive member is declared dead if enough nodes suspect it.
      *     Default is 1.5 s (local) or 2 s (lan).
-     * @param maximumFactor Factor by which 'suspicion.minimum' is multiplied while only one node
-     *     suspects the member. Default is 3.
      * @param confirmations Number of additional nodes that must suspect a member before the
      *     shortest timeout, 'suspicion.minimum', applies. Small clusters need fewer. Default is 3.
      * @param frozenTimeout Time until a member that accepts connections but does not reply, such as
      *     a paused process, is declared dead. Callers avoid it meanwhile. Default is 30 s.
-     * @param isolationTimeout If no member replies, a node assumes that its own network has failed.
-     *     It then declares no member dead for up to this long. Default is 5 min.
      * @param flapLimit Number of comebacks, with less than a minute of running between them, after
      *     which callers avoid a member. A comeback is a return after a pause or after being
      *     declared dead, or a restart without leaving the cluster. 0 turns this off. Default is 3.
      */
     public record Suspicion(
             @Nullable Duration minimum,
-            @Nullable Integer maximumFactor,
             @Nullable Integer confirmations,
             @Nullable Duration frozenTimeout,
-            @Nullable Duration isolationTimeout,
             @Nullable Integer flapLimit) {}
 
     /**
      * How membership and service updates spread between nodes.
      *
      * @param fanOut Number of random members that a node contacts per gossip round. Default is 3.
-     * @param eagerDelay Time to wait before sending a new update, so that several updates can share
-     *     a packet. Default is 15 ms.
      * @param interval Time between gossip rounds, in which a node sends updates. Default is 100 ms.
-     * @param extraCopies Safety margin against packet loss. A node sends most updates ln(cluster
-     *     size) + 2 × this value times. Default is 3.
      * @param packetBytes Maximum size of a UDP packet in bytes. Default is 1,400.
      * @param mode Whether nodes send updates ('push'), ask for them ('pull') or both ('push-pull').
      *     Default is push-pull.
@@ -305,9 +285,7 @@ public record GossipDiscoveryProperties(
      */
     public record Dissemination(
             @Nullable Integer fanOut,
-            @Nullable Duration eagerDelay,
             @Nullable Duration interval,
-            @Nullable Integer extraCopies,
             @Nullable Integer packetBytes,
             @Nullable DisseminationMode mode,
             @Nullable Integer bytesPerSecond) {}
@@ -315,21 +293,8 @@ public record GossipDiscoveryProperties(
     /**
      * How nodes compare their member lists to recover missed updates.
      *
-     * @param quiet A node normally repairs differences once no update has arrived for this long.
-     *     Default is 200 ms (local) or 300 ms (lan).
      * @param interval Minimum time between two member list comparisons started by the same node.
      *     Default is 500 ms (local) or 1 s (lan).
-     * @param joinInterval Time between two attempts to join through the seeds while a node has no
-     *     peers. Default is 500 ms (local) or 1 s (lan).
-     * @param rejoinInterval Time between two attempts to reach a seed or a dead member while a node
-     *     has peers. Default is 1 s (local) or 2 s (lan).
-     * @param forgetAfter Time after which dead members and members that left are forgotten. Default
-     *     is 1 h.
      */
-    public record Sync(
-            @Nullable Duration quiet,
-            @Nullable Duration interval,
-            @Nullable Duration joinInterval,
-            @Nullable Duration rejoinInterval,
-            @Nullable Duration forgetAfter) {}
+    public record Sync(@Nullable Duration interval) {}
 }

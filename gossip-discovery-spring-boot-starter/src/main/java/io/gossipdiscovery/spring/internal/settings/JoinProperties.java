@@ -12,7 +12,7 @@ import java.util.List;
  * @param required Whether the application fails to start if it finds no other node within
  *     'join.timeout'.
  * @param timeout Maximum time that the application waits at startup for another node, before it
- *     reports readiness or answers a look-up. It counts from the start of the node. By default, it
+ *     reports readiness or answers a lookup. It counts from the start of the node. By default, it
  *     is 30s if 'join.required' is true. Otherwise, only readiness waits by default, for up to 30s,
  *     and only if a seed beyond loopback stays silent or rejects this node.
  * @param readySeeds Seeds that name only the nodes which the platform lists as ready, such as a

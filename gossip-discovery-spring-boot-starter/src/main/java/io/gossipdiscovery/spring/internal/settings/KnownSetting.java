@@ -41,7 +41,7 @@ record KnownSetting(String path, Shape shape) {
             sites.enabled sites.name sites.listen sites.address sites.weight-file
             sites.tls-certificate sites.tls-key sites.tls-trust
             sites.links[*].site sites.links[*].url[] sites.links[*].key-file
-            sites.links[*].export[] sites.links[*].import[] sites.links[*].fail-over[]""";
+            sites.links[*].export[] sites.links[*].import[] sites.links[*].failover[]""";
 
     /** All settings. The starter's own come first. */
     static final List<KnownSetting> ALL = findAll();

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.jayway.jsonpath.JsonPath;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -138,12 +139,12 @@ class AbsentServicesTest {
     private GossipDiscovery startNode(String service, int port, int gossipPort) {
         GossipNode seed = gateway.getBean(GossipNode.class);
         GossipDiscovery node =
-                GossipDiscovery.start(
+                NodeAccess.start(
                         ConfigMapping.toConfig(
                                 Settings.of(
                                         "bind.port=" + gossipPort,
                                         "seeds=" + seed.discovery().self().address(),
-                                        "cluster=" + seed.config().cluster())));
+                                        "cluster=" + seed.cluster())));
         nodes.add(node);
         node.register(Instance.of(service, service + "-1", "127.0.0.1", port));
         awaitField("/" + service, "$.instances[?(@.callable == true)].port", List.of(port));

@@ -9,6 +9,7 @@ import com.jayway.jsonpath.JsonPath;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.internal.loadbalancer.CallReporter;
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.jspecify.annotations.Nullable;
@@ -177,7 +178,7 @@ class ActuatorTest {
         await().atMost(LIMIT).until(() -> serves(shop, "cart"));
         NodeId dead = other.getBean(GossipNode.class).discovery().self();
 
-        other.getBean(GossipNode.class).close();
+        other.getBean(NodeLifecycle.class).close();
         await().atMost(LIMIT)
                 .until(() -> get(shop, "gossip/cart-7"), it -> it.contains("\"DEAD\""));
         other.close(); // as long as its port is open, it is a last resort
@@ -372,7 +373,7 @@ class ActuatorTest {
                 .isEqualTo(
                         Map.of(
                                 "id", self.toString(),
-                                "cluster", node.config().cluster()));
+                                "cluster", node.cluster()));
     }
 
     private static ConfigurableApplicationContext start(String name, String... properties) {

@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.node.Network;
 import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.node.NodeStarter;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.internal.transport.EventLoopThread;
 import io.gossipdiscovery.internal.transport.Transport;
 import io.gossipdiscovery.messaging.UserEvent;
-import io.gossipdiscovery.spi.node.NodeStarter;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.node.GossipNode;
 
@@ -62,7 +62,7 @@ class FailedNodeTest {
         volatile boolean mayBind = true;
 
         @Override
-        public GossipDiscovery start(GossipConfig config, SeedSource seeds) {
+        public GossipDiscovery start(NodeConfig config, SeedSource seeds) {
             return RunningNode.start(config, seeds, this, this);
         }
 

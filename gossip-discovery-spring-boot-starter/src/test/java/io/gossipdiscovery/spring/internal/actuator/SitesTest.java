@@ -9,6 +9,7 @@ import com.jayway.jsonpath.JsonPath;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Site;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
@@ -81,11 +82,11 @@ class SitesTest {
         twoOfSixSpillOver();
         await().atMost(LIMIT)
                 .until(log::getOut, it -> it.contains("Calls to orders leave this site: 2 of 6"));
-        noneFailOver();
+        noneFailover();
         anotherRegistryComesFirst();
         theSiteFallsSilent();
         await().atMost(LIMIT)
-                .untilAsserted(() -> assertThat(events).endsWith("us LINKED", "us SILENT"));
+                .untilAsserted(() -> assertThat(events).endsWith("us LINKED", "us DISCONNECTED"));
         theMetersGoWithTheSite();
     }
 
@@ -126,14 +127,14 @@ class SitesTest {
         link.register(instance("orders", 2, Site.MIN_INSTANCES, "6"));
 
         awaitField(
-                "gossip", "$.sites.failOvers.orders.text", "2 of 6 here, 67 % of calls go to us");
+                "gossip", "$.sites.failovers.orders.text", "2 of 6 here, 67 % of calls go to us");
         awaitField("gossip/orders", "$.state", "CALLABLE");
         Applications.call(shop, "orders");
         awaitMeter("gossip_failover_share", "orders", 4 / 6.0);
         awaitMeter("gossip_callable_instances", "orders", 2);
     }
 
-    private void noneFailOver() {
+    private void noneFailover() {
         link.registered().forEach(link::deregister);
 
         awaitField("gossip", "$.absent[*].state", List.of("FAILED_OVER"));
@@ -146,7 +147,7 @@ class SitesTest {
         called.add("orders", Found.IN_OTHER_REGISTRY, Instant.now());
 
         awaitField("gossip/orders", "$.state", "OTHER_REGISTRY");
-        awaitField("gossip", "$.sites.failOvers", Map.of());
+        awaitField("gossip", "$.sites.failovers", Map.of());
         awaitField("gossip", "$.sites.others[0].imports[1].leftOut", Map.of("STANDBY", 6));
         called.add("orders", Found.BY_GOSSIP, Instant.now());
     }
@@ -154,9 +155,9 @@ class SitesTest {
     private void theSiteFallsSilent() {
         String version = JsonPath.read(get("gossip"), "$.version");
 
-        announce(State.SILENT, "us uses another key");
+        announce(State.DISCONNECTED, "us uses another key");
 
-        awaitField("gossip?version=" + version, "$.sites.others[0].state", "SILENT");
+        awaitField("gossip?version=" + version, "$.sites.others[0].state", "DISCONNECTED");
         awaitField("gossip/orders", "$.state", "NO_REPLY");
         awaitField("health", "$.components.gossip.details.sites.us", "silent");
         awaitField(
@@ -185,12 +186,12 @@ class SitesTest {
     }
 
     private GossipDiscovery startNode() {
-        return GossipDiscovery.start(
+        return NodeAccess.start(
                 ConfigMapping.toConfig(
                         Settings.of(
                                 "bind.port=0",
                                 "seeds=" + node.discovery().self().address(),
-                                "cluster=" + node.config().cluster())));
+                                "cluster=" + node.cluster())));
     }
 
     /** The application itself answers the calls to all instances. */

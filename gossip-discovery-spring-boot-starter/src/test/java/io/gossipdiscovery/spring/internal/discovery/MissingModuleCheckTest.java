@@ -130,7 +130,7 @@ class MissingModuleCheckTest {
     static final class Aspect {
         @Bean
         @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-        static Advisor onEachLookUp() {
+        static Advisor onEachLookup() {
             NameMatchMethodPointcutAdvisor advisor =
                     new NameMatchMethodPointcutAdvisor(
                             (MethodInterceptor) MethodInvocation::proceed);

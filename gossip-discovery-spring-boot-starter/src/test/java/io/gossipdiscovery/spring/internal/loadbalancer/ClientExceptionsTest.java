@@ -9,10 +9,10 @@ import static io.gossipdiscovery.routing.ConnectionFailure.UNKNOWN_HOST;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import io.gossipdiscovery.internal.shared.TcpProbe;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.routing.ConnectionFailure;
 import io.gossipdiscovery.routing.Outcome;
-import io.gossipdiscovery.spi.TcpProbe;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.netty.channel.ConnectTimeoutException;
 

@@ -1,14 +1,14 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.node.Network;
 import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.node.NodeStarter;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.NodeId;
-import io.gossipdiscovery.spi.node.NodeStarter;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
@@ -54,7 +54,7 @@ class Clients {
         final Set<NodeId> from = ConcurrentHashMap.newKeySet();
 
         @Override
-        public GossipDiscovery start(GossipConfig config, SeedSource seeds) {
+        public GossipDiscovery start(NodeConfig config, SeedSource seeds) {
             return RunningNode.start(config, seeds, Network.SOCKETS, this);
         }
 

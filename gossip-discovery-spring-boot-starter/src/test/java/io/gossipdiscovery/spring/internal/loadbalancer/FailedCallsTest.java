@@ -61,7 +61,7 @@ class FailedCallsTest {
     private static final AtomicInteger SERVICES = new AtomicInteger();
 
     private static final String NO_RETRY = "spring.cloud.loadbalancer.retry.enabled=false";
-    private static final String NO_RESEND = "gossip.discovery.load-balancer.resend=false";
+    private static final String NO_RESEND = "gossip.discovery.load-balancer.retry=false";
 
     private static ConfigurableApplicationContext once;
     private static ConfigurableApplicationContext resending;
@@ -87,7 +87,7 @@ class FailedCallsTest {
         GossipNode node = once.getBean(GossipNode.class);
         String seed = node.discovery().self().address().toString();
         for (int i = 1; i <= 2; i++) {
-            providers.add(new Provider(service, service + i, node.config().cluster(), seed));
+            providers.add(new Provider(service, service + i, node.cluster(), seed));
         }
         awaitListed(once, 2);
         awaitListed(resending, 2);
@@ -110,7 +110,7 @@ class FailedCallsTest {
 
     @ParameterizedTest
     @EnumSource
-    void withoutResendingOneCallFailsIfOnlyTheWebServerStops(Caller caller) {
+    void withoutRetryingOneCallFailsIfOnlyTheWebServerStops(Caller caller) {
         warmUp(once, caller);
 
         providers.get(0).stopServing();

@@ -117,7 +117,7 @@ class LoadBalancerModesTest {
     private void add(int number) {
         GossipNode node = context.getBean(GossipNode.class);
         String seed = node.discovery().self().address().toString();
-        providers.add(new Provider("cart", "cart-" + number, node.config().cluster(), seed));
+        providers.add(new Provider("cart", "cart-" + number, node.cluster(), seed));
         await().atMost(LIMIT)
                 .until(
                         () ->

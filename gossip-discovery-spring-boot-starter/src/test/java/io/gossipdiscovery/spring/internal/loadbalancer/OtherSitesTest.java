@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 import static org.awaitility.Awaitility.await;
 
+import io.gossipdiscovery.internal.shared.node.PrometheusTargets;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.routing.Route;
-import io.gossipdiscovery.spi.node.PrometheusTargets;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.discovery.SingleNode;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
@@ -166,10 +166,7 @@ class OtherSitesTest {
     private Provider provide(String service, String id) {
         Provider provider =
                 new Provider(
-                        service,
-                        id,
-                        node.config().cluster(),
-                        node.discovery().self().address().toString());
+                        service, id, node.cluster(), node.discovery().self().address().toString());
         providers.add(provider);
         until(() -> node.discovery().route(service).instances().contains(provider.instance));
         return provider;

@@ -7,7 +7,8 @@ import com.jayway.jsonpath.DocumentContext;
 import com.jayway.jsonpath.JsonPath;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.diagnostics.HistoryEntry;
+import io.gossipdiscovery.internal.shared.diagnostics.HistoryEntry;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.routing.Call;
@@ -76,12 +77,12 @@ class OutlierReportTest {
     void register() {
         service = "stock" + ++services;
         provider =
-                GossipDiscovery.start(
+                NodeAccess.start(
                         ConfigMapping.toConfig(
                                 Settings.of(
                                         "bind.port=0",
                                         "seeds=" + node.discovery().self().address(),
-                                        "cluster=" + node.config().cluster())));
+                                        "cluster=" + node.cluster())));
         List.of(1, 2, BAD).forEach(port -> provider.register(instance(port)));
         awaitCallable(3);
         choose();
@@ -102,7 +103,7 @@ class OutlierReportTest {
 
     @Test
     void theEndpointAndTheMeterSayWhyAnInstanceGetsFewerCalls() {
-        String meter = "metrics/gossip.avoided.instances?tag=gossip.service:" + service;
+        String meter = "metrics/gossip.outlier.instances?tag=gossip.service:" + service;
         assertThat(get(meter).<Double>read("$.measurements[0].value")).isZero();
         String version = get("gossip").read("$.version");
 
@@ -110,7 +111,7 @@ class OutlierReportTest {
 
         DocumentContext report = get("gossip?version=" + version);
         assertThat(report.<List<String>>read("$.services." + service + "[*].state"))
-                .containsExactly("UP", "UP", "AVOIDED");
+                .containsExactly("UP", "UP", "OUTLIER");
         DocumentContext answer = get("gossip/" + service);
         assertThat(answer.<List<Boolean>>read("$.instances[*].callable")).containsOnly(true);
         assertThat(answer.<List<String>>read("$.calls[?(@.id == 'id-3')].why"))
@@ -150,8 +151,8 @@ class OutlierReportTest {
 
         call(200, this::fail);
         assertThat(logLines(output)).singleElement().asString().contains("Avoiding", "0 of 40");
-        assertThat(node.discovery().diagnostics().history())
-                .filteredOn(it -> it.kind() == HistoryEntry.Kind.AVOIDED)
+        assertThat(NodeAccess.inspect(node.discovery()).history())
+                .filteredOn(it -> it.kind() == HistoryEntry.Kind.OUTLIER)
                 .filteredOn(it -> it.member().id().equals(provider.self()))
                 .hasSize(1);
 

@@ -5,7 +5,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.Settings;
 import io.gossipdiscovery.spring.internal.node.ConfigMapping;
-import io.gossipdiscovery.spring.node.GossipNode;
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** A web server that answers with the id of its instance, and the node that registers it. */
 final class Provider implements AutoCloseable {
     final Instance instance;
-    final GossipNode node;
+    final NodeLifecycle node;
 
     /** If true, each request is counted and redirected to a port that refuses. */
     volatile boolean redirects;
@@ -60,7 +60,7 @@ final class Provider implements AutoCloseable {
                 Instance.of(service, id, "127.0.0.1", server.getAddress().getPort())
                         .withMetadata(Map.of("API_VERSION", "1.0"));
         node =
-                new GossipNode(
+                new NodeLifecycle(
                         ConfigMapping.toConfig(
                                 Settings.of("bind.port=0", "seeds=" + seeds, "cluster=" + cluster)),
                         Duration.ofSeconds(1));

@@ -42,7 +42,7 @@ class ReadTimeoutTest {
                 };
         String seed = node.discovery().self().address().toString();
 
-        try (Provider slow = new Provider("cart", "cart-1", node.config().cluster(), seed)) {
+        try (Provider slow = new Provider("cart", "cart-1", node.cluster(), seed)) {
             GossipServiceInstance called = new GossipServiceInstance(slow.instance);
             for (int probe = 1; probe <= 2; probe++) {
                 answers.from.clear();

@@ -5,8 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.diagnostics.HistoryEntry;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.diagnostics.HistoryEntry;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.Applications;
@@ -64,7 +65,7 @@ class WhoGetsCallsTest {
                         "caller",
                         sources,
                         NO_RETRY,
-                        "gossip.discovery.load-balancer.resend=false",
+                        "gossip.discovery.load-balancer.retry=false",
                         "gossip.discovery.load-balancer.ejection-time=10m",
                         "management.endpoints.web.exposure.include=gossip");
         withoutEjection =
@@ -125,7 +126,7 @@ class WhoGetsCallsTest {
     void onOneMachineAnApplicationThatIsKilledFourTimesGetsCallsAtOnce() {
         provider("steady");
         Instance restarted = Instance.of(service, "restarted", "127.0.0.1", 1);
-        GossipConfig config = GossipConfig.local().cluster(node().config().cluster()).seeds(seed());
+        NodeConfig config = NodeConfig.local().cluster(node().cluster()).seeds(seed());
         GossipDiscovery process = startProcess(config, restarted);
         for (int i = 0; i < 4; i++) {
             answered(caller, Caller.REST_CLIENT); // ejects it
@@ -176,14 +177,14 @@ class WhoGetsCallsTest {
     }
 
     private Provider provider(String id) {
-        Provider provider = new Provider(service, id, node().config().cluster(), seed());
+        Provider provider = new Provider(service, id, node().cluster(), seed());
         started.add(provider);
         awaitKnown(provider.node.discovery(), provider.instance);
         return provider;
     }
 
-    private GossipDiscovery startProcess(GossipConfig config, Instance instance) {
-        GossipDiscovery process = GossipDiscovery.start(config);
+    private GossipDiscovery startProcess(NodeConfig config, Instance instance) {
+        GossipDiscovery process = NodeAccess.start(config);
         started.add(process);
         process.register(instance);
         awaitKnown(process, instance);
@@ -243,7 +244,7 @@ class WhoGetsCallsTest {
     }
 
     private long ejections() {
-        return node().diagnostics().history().stream()
+        return NodeAccess.inspect(node()).history().stream()
                 .filter(entry -> entry.kind() == HistoryEntry.Kind.EJECTED)
                 .filter(entry -> entry.member().name().startsWith(service + "/"))
                 .count();

@@ -2,10 +2,10 @@ package io.gossipdiscovery.spring.internal.monitoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossipdiscovery.internal.shared.node.PrometheusTargets;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
-import io.gossipdiscovery.spi.node.PrometheusTargets;
 import io.gossipdiscovery.spring.discovery.SingleNode;
 
 import org.junit.jupiter.api.Test;

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.assertj.core.api.InstanceOfAssertFactories.type;
 
-import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.config.SecurityMode;
 import io.gossipdiscovery.internal.encryption.EncryptionKey;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.config.SecurityMode;
 import io.gossipdiscovery.spring.Settings;
 import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 
@@ -30,21 +30,21 @@ class ConfigMappingTest {
 
     @Test
     void theDefaultsWorkOnOneMachine() {
-        GossipConfig config = map();
+        NodeConfig config = map();
 
-        assertThat(config.bind()).isEqualTo(GossipConfig.lan().bind().withPorts(7946, 7955));
+        assertThat(config.bind()).isEqualTo(NodeConfig.lan().bind().withPorts(7946, 7955));
         assertThat(config.seeds())
                 .hasSize(10)
                 .startsWith("127.0.0.1:7946")
                 .endsWith("127.0.0.1:7955");
         assertThat(config.cluster()).isEqualTo("default");
-        assertThat(config.probe()).isEqualTo(GossipConfig.local().probe());
+        assertThat(config.probe()).isEqualTo(NodeConfig.local().probe());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"0", "9000"})
     void aConfiguredPortKeepsTheDefaultSeeds(String port) {
-        GossipConfig config = map("bind.port=" + port);
+        NodeConfig config = map("bind.port=" + port);
 
         assertThat(config.bind().firstPort()).isEqualTo(Integer.parseInt(port));
         assertThat(config.bind().lastPort()).isEqualTo(Integer.parseInt(port));
@@ -63,10 +63,10 @@ class ConfigMappingTest {
 
     @Test
     void loopbackCanBeIpv6() {
-        GossipConfig config = map("bind.address=::1");
+        NodeConfig config = map("bind.address=::1");
 
         assertThat(config.seeds()).hasSize(10).startsWith("[::1]:7946");
-        assertThat(config.probe()).isEqualTo(GossipConfig.local().probe());
+        assertThat(config.probe()).isEqualTo(NodeConfig.local().probe());
     }
 
     @Test
@@ -96,16 +96,16 @@ class ConfigMappingTest {
 
     @Test
     void securityModeNoneAllowsOtherAddresses() {
-        GossipConfig config = map("bind.address=10.0.0.7", "security.mode=none");
+        NodeConfig config = map("bind.address=10.0.0.7", "security.mode=none");
 
         assertThat(config.security().mode()).isEqualTo(SecurityMode.NONE);
         assertThat(config.seeds()).isEmpty();
-        assertThat(config.probe()).isEqualTo(GossipConfig.lan().probe());
+        assertThat(config.probe()).isEqualTo(NodeConfig.lan().probe());
     }
 
     @Test
     void aKeyAllowsOtherAddresses() {
-        GossipConfig config = map("bind.address=10.0.0.7", "security.key=" + KEY + ", plain");
+        NodeConfig config = map("bind.address=10.0.0.7", "security.key=" + KEY + ", plain");
 
         assertThat(config.security().keys()).containsExactly(KEY, "plain");
         assertThat(config.security().mode()).isEqualTo(SecurityMode.AUTO);
@@ -115,7 +115,7 @@ class ConfigMappingTest {
     void theKeyCanBeInAFile(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(directory.resolve("key"), KEY + "\n");
 
-        GossipConfig config = map("bind.address=10.0.0.7", "security.key-file=" + file);
+        NodeConfig config = map("bind.address=10.0.0.7", "security.key-file=" + file);
         assertThat(config.security().keyFile()).isEqualTo(file.toString());
 
         Files.writeString(file, "\n");
@@ -133,7 +133,7 @@ class ConfigMappingTest {
                                         "advertise.port=17946")
                                 .bind())
                 .isEqualTo(
-                        GossipConfig.lan()
+                        NodeConfig.lan()
                                 .bind()
                                 .withAddress("0.0.0.0")
                                 .withPorts(7946, 7955)
@@ -144,9 +144,9 @@ class ConfigMappingTest {
     @Test
     void presetsCanBeChosen() {
         assertThatThrownBy(() -> map("preset=wan")).hasMessageContaining("gossip.discovery.preset");
-        assertThat(map("preset=lan").sync()).isEqualTo(GossipConfig.lan().sync());
+        assertThat(map("preset=lan").sync()).isEqualTo(NodeConfig.lan().sync());
         assertThat(map("bind.address=10.0.0.7", "security.mode=none", "preset=local").suspicion())
-                .isEqualTo(GossipConfig.local().suspicion());
+                .isEqualTo(NodeConfig.local().suspicion());
     }
 
     @Test
@@ -157,25 +157,23 @@ class ConfigMappingTest {
 
     @Test
     void configuredTimingsReplaceThoseOfThePreset() {
-        GossipConfig config =
+        NodeConfig config =
                 map(
                         "probe.interval=2s",
-                        "probe.health-ceiling=4",
                         "probe.lifelines=2",
                         "suspicion.minimum=3s",
                         "dissemination.fan-out=5",
                         "suspicion.flap-limit=5",
-                        "sync.forget-after=2h");
+                        "sync.interval=2s");
 
-        GossipConfig preset = GossipConfig.local();
+        NodeConfig preset = NodeConfig.local();
         assertThat(config.probe().interval()).isEqualTo(Duration.ofSeconds(2));
-        assertThat(config.probe().healthCeiling()).isEqualTo(4);
         assertThat(config.probe().lifelines()).isEqualTo(2);
         assertThat(config.probe().timeout()).isEqualTo(preset.probe().timeout());
         assertThat(config.suspicion().minimum()).isEqualTo(Duration.ofSeconds(3));
         assertThat(config.dissemination().fanOut()).isEqualTo(5);
         assertThat(config.suspicion().flapLimit()).isEqualTo(5);
-        assertThat(config.sync().forgetAfter()).isEqualTo(Duration.ofHours(2));
+        assertThat(config.sync().interval()).isEqualTo(Duration.ofSeconds(2));
         assertThat(config.sync().quiet()).isEqualTo(preset.sync().quiet());
     }
 
@@ -225,10 +223,10 @@ class ConfigMappingTest {
                 "security.key-file=/none|security.key-file is invalid|Cannot read the file",
                 "cluster=|cluster is invalid|remove it to use the default",
                 "probe.timeout=1ms|probe is invalid: probe.timeout must be|within these bounds",
-                "probe.timeout=400ms|probe is invalid: probe.attempts times probe.timeout|bounds",
+                "probe.timeout=400ms|probe is invalid: probe.interval must be at least 3 times probe.timeout|bounds",
                 "suspicion.frozen-timeout=1s|suspicion is invalid: suspicion.frozen-timeout|bounds",
                 "dissemination.packet-bytes=9000|dissemination is invalid|within these bounds",
-                "sync.quiet=1h|sync is invalid: sync.quiet must be|within these bounds",
+                "sync.interval=1h|sync is invalid: sync.interval must be|within these bounds",
                 "join.timeout=-1s|join.timeout is PT-1S|500ms",
                 "shutdown.drain=-1s|shutdown.drain is PT-1S|500ms",
                 "registration.port=70000|registration.port is 70000|1 to 65535",
@@ -273,7 +271,7 @@ class ConfigMappingTest {
         assertThat(map("security.key=" + KEY).toString()).doesNotContain(KEY);
     }
 
-    private static GossipConfig map(String... settings) {
+    private static NodeConfig map(String... settings) {
         return ConfigMapping.toConfig(Settings.of(settings));
     }
 

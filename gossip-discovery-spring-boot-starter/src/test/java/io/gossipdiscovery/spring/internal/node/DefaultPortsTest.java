@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.gossipdiscovery.config.StartFailedException;
 import io.gossipdiscovery.spring.Settings;
-import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -36,11 +35,11 @@ class DefaultPortsTest {
 
     private final String cluster = "cluster=test-" + UUID.randomUUID();
     private final List<ServerSocket> others = new ArrayList<>();
-    private final List<GossipNode> nodes = new ArrayList<>();
+    private final List<NodeLifecycle> nodes = new ArrayList<>();
 
     @AfterEach
     void close() throws IOException {
-        nodes.forEach(GossipNode::close);
+        nodes.forEach(NodeLifecycle::close);
         for (ServerSocket other : others) {
             other.close();
         }
@@ -50,13 +49,13 @@ class DefaultPortsTest {
     void ifAllDefaultPortsAreInUseTheNodeTakesAnotherOne(CapturedOutput output) throws IOException {
         // Other tests may have changed the log level.
         LoggingSystem.get(getClass().getClassLoader())
-                .setLogLevel(GossipNode.class.getName(), LogLevel.INFO);
-        GossipNode first = start();
+                .setLogLevel(NodeLifecycle.class.getName(), LogLevel.INFO);
+        NodeLifecycle first = start();
         for (int port = FIRST_PORT + 1; port <= LAST_PORT; port++) {
             others.add(new ServerSocket(port, 1, InetAddress.getByName(own)));
         }
 
-        GossipNode eleventh = start();
+        NodeLifecycle eleventh = start();
 
         assertThat(first.discovery().self().address().port()).isEqualTo(FIRST_PORT);
         int port = eleventh.discovery().self().address().port();
@@ -82,11 +81,11 @@ class DefaultPortsTest {
                 .withMessageContaining("7946 to 7955");
     }
 
-    private GossipNode start(String... more) {
+    private NodeLifecycle start(String... more) {
         List<String> settings = new ArrayList<>(List.of("bind.address=" + own, cluster));
         settings.addAll(List.of(more));
-        GossipNode node =
-                new GossipNode(
+        NodeLifecycle node =
+                new NodeLifecycle(
                         ConfigMapping.toConfig(Settings.of(settings.toArray(new String[0]))),
                         Duration.ofSeconds(1));
         nodes.add(node);

@@ -5,16 +5,16 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.config.SecurityMode;
 import io.gossipdiscovery.config.SeedSource;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.config.SecurityMode;
+import io.gossipdiscovery.internal.shared.node.MemoryNetwork;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.spi.node.MemoryNetwork;
 import io.gossipdiscovery.spring.Settings;
 import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
 import io.gossipdiscovery.spring.discovery.GossipReactiveDiscoveryClient;
-import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -33,18 +33,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Look-ups of a node whose seed does not answer yet. */
+/** Lookups of a node whose seed does not answer yet. */
 @ExtendWith(OutputCaptureExtension.class)
 class FirstViewTest {
     private static final Duration LIMIT = Duration.ofMinutes(1);
     private static final Duration LONG_TIMEOUT = Duration.ofMinutes(10);
     private static final List<Address> SILENT_SEED = List.of(Address.parse("127.0.0.1:1"));
 
-    private final GossipConfig config =
+    private final NodeConfig config =
             ConfigMapping.toConfig(
                     Settings.of("bind.port=0", "seeds=", "cluster=test-" + UUID.randomUUID()));
     private final AtomicReference<List<Address>> seeds = new AtomicReference<>(SILENT_SEED);
-    private GossipNode node;
+    private NodeLifecycle node;
 
     @AfterEach
     void close() {
@@ -70,7 +70,7 @@ class FirstViewTest {
         assertThat(blocking).isNotDone();
         assertThat(reactive).isNotDone();
 
-        try (GossipDiscovery seed = GossipDiscovery.start(config)) {
+        try (GossipDiscovery seed = NodeAccess.start(config)) {
             seed.register(Instance.of("stock", "stock-1", "127.0.0.1", 8080));
             await().atMost(LIMIT).until(() -> !seed.catalog().all("stock").isEmpty());
             seeds.set(List.of(seed.self().address()));
@@ -78,17 +78,17 @@ class FirstViewTest {
             assertThat(blocking).succeedsWithin(LIMIT).matches(found -> found.size() == 1);
             assertThat(reactive).succeedsWithin(LIMIT).matches(found -> found.size() == 1);
         }
-        assertThat(output).doesNotContain("A look-up of");
+        assertThat(output).doesNotContain("A lookup of");
     }
 
     @Test
     void aPeerThatHasJustStartedTooDoesNotProveThatAServiceIsAbsent() {
         MemoryNetwork network = new MemoryNetwork();
-        GossipConfig plain = config.security(it -> it.withMode(SecurityMode.NONE));
+        NodeConfig plain = config.security(it -> it.withMode(SecurityMode.NONE));
         SeedSource both =
                 () -> List.of(Address.parse("10.0.0.2:7946"), Address.parse("10.0.0.3:7946"));
         node =
-                new GossipNode(
+                new NodeLifecycle(
                         plain.bind("10.0.0.1", 7946),
                         Duration.ZERO,
                         LONG_TIMEOUT,
@@ -133,7 +133,7 @@ class FirstViewTest {
         assertThat(node.isCatalogReady("stock")).isTrue();
         assertThat(client.getInstances("stock")).isEmpty();
 
-        assertThat(output).containsOnlyOnce("A look-up of the service 'stock'");
+        assertThat(output).containsOnlyOnce("A lookup of the service 'stock'");
     }
 
     @Test
@@ -157,16 +157,13 @@ class FirstViewTest {
 
         assertThat(client(Duration.ZERO).getInstances("stock")).isEmpty();
 
-        assertThat(output).doesNotContain("A look-up of");
+        assertThat(output).doesNotContain("A lookup of");
     }
 
     private GossipDiscoveryClient client(Duration joinTimeout) {
         node =
-                new GossipNode(
-                        config,
-                        Duration.ZERO,
-                        joinTimeout,
-                        it -> GossipDiscovery.start(it, seeds::get));
+                new NodeLifecycle(
+                        config, Duration.ZERO, joinTimeout, it -> NodeAccess.start(it, seeds::get));
         return new GossipDiscoveryClient(node, 0, List.of());
     }
 }

@@ -65,7 +65,7 @@ class JoinGateTest {
 
     @ParameterizedTest
     @CsvSource({"NOT_JOINED, s", "NONE, d"})
-    void oneFailedLookUpDoesNotEndAStall(ReadyNodes before, String flags) {
+    void oneFailedLookupDoesNotEndAStall(ReadyNodes before, String flags) {
         gate.reasonToWait(new Given(before, flags), Duration.ofSeconds(600));
 
         assertThat(gate.reasonToWait(new Given(ReadyNodes.NONE, "s"), Duration.ofSeconds(610)))

@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.node.Network;
 import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.node.NodeStarter;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.Member;
-import io.gossipdiscovery.spi.node.NodeStarter;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
 
@@ -85,7 +85,7 @@ class StatusAtShutdownTest {
         volatile InstanceStatus last;
 
         @Override
-        public GossipDiscovery start(GossipConfig config, SeedSource seeds) {
+        public GossipDiscovery start(NodeConfig config, SeedSource seeds) {
             return RunningNode.start(config, seeds, Network.SOCKETS, this);
         }
 

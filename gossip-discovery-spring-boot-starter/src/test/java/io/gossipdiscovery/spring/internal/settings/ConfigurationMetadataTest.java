@@ -2,10 +2,10 @@ package io.gossipdiscovery.spring.internal.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.config.DisseminationConfig;
-import io.gossipdiscovery.config.ProbeConfig;
-import io.gossipdiscovery.config.SuspicionConfig;
-import io.gossipdiscovery.config.SyncConfig;
+import io.gossipdiscovery.internal.shared.config.DisseminationConfig;
+import io.gossipdiscovery.internal.shared.config.ProbeConfig;
+import io.gossipdiscovery.internal.shared.config.SuspicionConfig;
+import io.gossipdiscovery.internal.shared.config.SyncConfig;
 import io.gossipdiscovery.spring.Settings;
 
 import org.junit.jupiter.api.Test;

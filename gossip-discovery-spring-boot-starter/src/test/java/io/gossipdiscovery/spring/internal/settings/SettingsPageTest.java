@@ -4,7 +4,7 @@ import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryPropert
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -103,7 +103,7 @@ class SettingsPageTest {
 
     @ParameterizedTest
     @MethodSource("presets")
-    void descriptionsNameTheTimingsOfEachPreset(GossipConfig preset)
+    void descriptionsNameTheTimingsOfEachPreset(NodeConfig preset)
             throws ReflectiveOperationException {
         for (Map.Entry<String, Map<?, ?>> property : properties.entrySet()) {
             if (TIMING.matcher(property.getKey()).matches()) {
@@ -114,12 +114,12 @@ class SettingsPageTest {
         }
     }
 
-    static Stream<GossipConfig> presets() {
-        return Stream.of(GossipConfig.local(), GossipConfig.lan());
+    static Stream<NodeConfig> presets() {
+        return Stream.of(NodeConfig.local(), NodeConfig.lan());
     }
 
-    /** Returns the value of a property such as {@code gossip.discovery.probe.health-ceiling}. */
-    private static Object value(GossipConfig config, String name)
+    /** Returns the value of a property such as {@code gossip.discovery.suspicion.flap-limit}. */
+    private static Object value(NodeConfig config, String name)
             throws ReflectiveOperationException {
         Object value = config;
         for (String part : name.substring(PREFIX.length() + 1).split("\\.")) {

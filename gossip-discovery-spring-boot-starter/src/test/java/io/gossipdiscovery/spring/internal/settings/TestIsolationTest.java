@@ -2,7 +2,7 @@ package io.gossipdiscovery.spring.internal.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.spring.Applications;
 
 import org.junit.jupiter.api.AfterEach;
@@ -44,8 +44,8 @@ class TestIsolationTest {
 
     @Test
     void eachContextHasItsOwnCluster() {
-        GossipConfig one = config(Silent.class);
-        GossipConfig other = config(Other.class);
+        NodeConfig one = config(Silent.class);
+        NodeConfig other = config(Other.class);
 
         assertThat(List.of(one, other))
                 .allSatisfy(
@@ -72,9 +72,9 @@ class TestIsolationTest {
                 .withPropertyValues("eureka.client.enabled=false")
                 .run(
                         context -> {
-                            assertThat(context.getBean(GossipConfig.class).cluster())
+                            assertThat(context.getBean(NodeConfig.class).cluster())
                                     .startsWith("test-");
-                            assertThat(context.getBean(GossipConfig.class).seeds()).isEmpty();
+                            assertThat(context.getBean(NodeConfig.class).seeds()).isEmpty();
                         });
     }
 
@@ -85,7 +85,7 @@ class TestIsolationTest {
 
     @Test
     void settingsOfTheTestWin() {
-        GossipConfig config = config(Explicit.class);
+        NodeConfig config = config(Explicit.class);
 
         assertThat(config.cluster()).isEqualTo("shop");
         assertThat(config.seeds()).containsExactly("127.0.0.1:1", "127.0.0.1:2");
@@ -93,7 +93,7 @@ class TestIsolationTest {
 
     @Test
     void defaultPropertiesOfTheApplicationWin() {
-        GossipConfig config = config(WithDefaults.class);
+        NodeConfig config = config(WithDefaults.class);
 
         assertThat(config.cluster()).isEqualTo("by-default");
         assertThat(config.seeds()).containsExactly("127.0.0.1:3");
@@ -110,9 +110,9 @@ class TestIsolationTest {
 
     @Test
     void withoutAClusterNameTheSettingsForProductionDoNotMatter() {
-        GossipConfig config = config(Deployed.class);
+        NodeConfig config = config(Deployed.class);
 
-        assertThat(config.bind()).isEqualTo(GossipConfig.lan().bind());
+        assertThat(config.bind()).isEqualTo(NodeConfig.lan().bind());
         assertThat(config.seeds()).isEmpty();
         assertThat(config.security().hasKey()).isFalse();
     }
@@ -125,8 +125,8 @@ class TestIsolationTest {
         assertThat(environment.containsProperty("gossip.discovery.cluster")).isFalse();
     }
 
-    private GossipConfig config(Class<?> test) {
-        return context(test).getBean(GossipConfig.class);
+    private NodeConfig config(Class<?> test) {
+        return context(test).getBean(NodeConfig.class);
     }
 
     private ApplicationContext context(Class<?> test) {

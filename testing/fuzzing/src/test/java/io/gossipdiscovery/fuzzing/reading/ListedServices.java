@@ -1,10 +1,11 @@
 package io.gossipdiscovery.fuzzing.reading;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.bridge.BridgeConfig;
+import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.model.Instance;
 import io.netty.channel.embedded.EmbeddedChannel;
 
@@ -19,8 +20,8 @@ import java.util.concurrent.TimeUnit;
 final class ListedServices implements AutoCloseable {
     final EmbeddedChannel channel = new EmbeddedChannel();
     private final GossipDiscovery node =
-            GossipDiscovery.start(
-                    GossipConfig.local().cluster("fuzz-" + UUID.randomUUID()).bind("127.0.0.1", 0));
+            NodeAccess.start(
+                    NodeConfig.local().cluster("fuzz-" + UUID.randomUUID()).bind("127.0.0.1", 0));
     final BridgeContext context =
             new BridgeContext(
                     node, BridgeConfig.create(), channel.eventLoop(), new BridgeCounters());

@@ -8,8 +8,8 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.LinkNode;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings;
 import io.gossipdiscovery.catalog.Site;
-import io.gossipdiscovery.config.GossipConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.model.Instance;
 
 import java.io.BufferedReader;
@@ -56,7 +56,7 @@ final class SiteProcess {
     private final String site;
     private final String network;
     private final String weightFile;
-    private final GossipConfig config;
+    private final NodeConfig config;
     private final Map<String, GossipDiscovery> nodes = new ConcurrentHashMap<>();
     private final Map<String, LinkNode> linkNodes = new ConcurrentHashMap<>();
     private final ContinuousCaller caller = new ContinuousCaller();
@@ -70,8 +70,8 @@ final class SiteProcess {
         this.weightFile = weightFile;
         this.site = site;
         this.network = network;
-        GossipConfig lan =
-                GossipConfig.lan()
+        NodeConfig lan =
+                NodeConfig.lan()
                         .cluster(cluster)
                         .key(Sites.key(site))
                         .seeds(network + "1:7946", network + "3:7946");
@@ -184,7 +184,7 @@ final class SiteProcess {
                             parts[3],
                             "import",
                             parts[4],
-                            "fail-over",
+                            "failover",
                             parts[5]));
         }
         Map<String, String> own =

@@ -146,18 +146,18 @@ public final class Sites implements AutoCloseable {
     }
 
     /** Describes a link to the nodes 1 and 2 of another site. Commas separate services. */
-    public String link(String home, String site, String export, String imports, String failOver) {
+    public String link(String home, String site, String export, String imports, String failover) {
         String pair = Stream.of(home, site).sorted().collect(Collectors.joining("-"));
         Path key = directory.resolve(pair);
         if (!Files.exists(key)) {
             write(pair, key(pair));
         }
         String urls =
-                (imports + failOver).isEmpty()
+                (imports + failover).isEmpty()
                         ? ""
                         : "http://%1$s1:%2$d,http://%1$s2:%2$d"
                                 .formatted(wan.network(site), Wan.LINK_PORT);
-        return String.join(";", site, key.toString(), urls, export, imports, failOver);
+        return String.join(";", site, key.toString(), urls, export, imports, failover);
     }
 
     public void startLinks(String site, int node, String... links) {

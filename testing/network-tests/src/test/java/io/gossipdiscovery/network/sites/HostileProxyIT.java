@@ -29,7 +29,7 @@ class HostileProxyIT {
             long attacked = System.nanoTime();
             sites.ask("us", 3, "proxy-mode REPLAY");
             sites.register("us", "ledger", 5);
-            sites.await("eu", state("us"), "SILENT");
+            sites.await("eu", state("us"), "DISCONNECTED");
             long silent = System.nanoTime();
             awaitForgedAnswers(sites);
             sites.ask("us", 3, "proxy-mode ALTER");

@@ -79,11 +79,11 @@ class IngressIT {
     private int remoteCalls;
 
     @Test
-    void callsFailOverThroughTheIngressAndNeverCircle() throws IOException {
+    void callsFailoverThroughTheIngressAndNeverCircle() throws IOException {
         try (Sites two = new Sites(true, "eu", "us")) {
             sites = two;
             start();
-            callsFailOver();
+            callsFailover();
             theServiceEndsInBothSitesUnknownToTheOther();
             for (String site : SITES) {
                 // nginx keeps an address for a second.
@@ -96,7 +96,7 @@ class IngressIT {
         }
     }
 
-    private void callsFailOver() {
+    private void callsFailover() {
         sites.register("eu", "orders", 4);
         sites.register("us", "orders", 4);
         sites.await("eu", listed("orders--us"), "orders.us.example.com");
@@ -117,8 +117,8 @@ class IngressIT {
     /** Each site then sends its calls to the other. */
     private void theServiceEndsInBothSitesUnknownToTheOther() {
         sites.wan().closePort(Wan.LINK_PORT);
-        sites.await("eu", state("us"), "SILENT");
-        sites.await("us", state("eu"), "SILENT");
+        sites.await("eu", state("us"), "DISCONNECTED");
+        sites.await("us", state("eu"), "DISCONNECTED");
         sites.deregister("eu", "orders", 4);
         sites.deregister("us", "orders", 4);
         sites.await("eu", called("orders"), "orders.us.example.com");

@@ -28,7 +28,7 @@ class ThreeSitesIT {
             sites = three;
             long linked = System.nanoTime();
 
-            failOverFollowsTheWrittenOrder();
+            failoverFollowsTheWrittenOrder();
             aCutMovesCallsToTheNextSiteUntilItHeals();
             oneLinkNodeOfEachSiteIsKilled();
             theOtherLinkNodeIsKilledAndANewOneStarts();
@@ -42,7 +42,7 @@ class ThreeSitesIT {
         }
     }
 
-    private void failOverFollowsTheWrittenOrder() {
+    private void failoverFollowsTheWrittenOrder() {
         sites.register("eu", "orders", 4);
         sites.register("us", "orders", 4, 5);
         sites.register("ap", "orders", 5);
@@ -64,8 +64,8 @@ class ThreeSitesIT {
 
     private void aCutMovesCallsToTheNextSiteUntilItHeals() {
         sites.wan().cut("eu", "us");
-        sites.await("eu", state("us"), "SILENT");
-        sites.await("us", state("eu"), "SILENT");
+        sites.await("eu", state("us"), "DISCONNECTED");
+        sites.await("us", state("eu"), "DISCONNECTED");
         ordersAreServedBy("ap", 5);
         sites.await("eu", called("ledger--us"), sites.hosts("us", 3, 4));
         sites.deregister("us", "ledger", 4);
@@ -103,7 +103,7 @@ class ThreeSitesIT {
     private void theOtherLinkNodeIsKilledAndANewOneStarts() {
         long killed = sites.kill("eu", 2);
         sites.await("eu", Fact.MEMBERS, "3");
-        sites.await("eu", state("us"), "SILENT");
+        sites.await("eu", state("us"), "DISCONNECTED");
         assertThat(sites.ask("eu", 3, "call 3 ledger--us")).isEqualTo("200 us");
         assertThat(sites.facts().values("eu", called("ledger--us"), killed)).isEmpty();
         sites.deregister("us", "ledger", 5);
@@ -123,7 +123,7 @@ class ThreeSitesIT {
         sites.awaitThat("eu", problems("us"), it -> it.contains("does not export secrets"));
         sites.kill("us", 1);
         sites.kill("us", 3);
-        sites.await("eu", state("us"), "SILENT");
+        sites.await("eu", state("us"), "DISCONNECTED");
         ordersAreServedBy("ap", 5);
     }
 

@@ -3,10 +3,11 @@ package io.gossipdiscovery.registries.eureka;
 import com.sun.net.httpserver.HttpServer;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.bridge.Api;
-import io.gossipdiscovery.bridge.Bridge;
-import io.gossipdiscovery.bridge.BridgeConfig;
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.bridge.internal.Bridge;
+import io.gossipdiscovery.bridge.internal.config.Api;
+import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.registries.clients.Child;
 import io.gossipdiscovery.registries.clients.OldApplication;
@@ -47,11 +48,11 @@ final class Company implements AutoCloseable {
                     "eureka.client.jersey.enabled=false");
 
     private final Deque<AutoCloseable> running = new ArrayDeque<>();
-    private final GossipConfig config =
-            GossipConfig.lan().cluster("test-" + UUID.randomUUID()).bind("127.0.0.1", 0);
+    private final NodeConfig config =
+            NodeConfig.lan().cluster("test-" + UUID.randomUUID()).bind("127.0.0.1", 0);
 
     /** A node that only looks on, and is the seed of the others. */
-    final GossipDiscovery observer = add(GossipDiscovery.start(config));
+    final GossipDiscovery observer = add(NodeAccess.start(config));
 
     /** A bridge with a node of its own. */
     record Agent(GossipDiscovery node, Bridge bridge) {
@@ -96,7 +97,7 @@ final class Company implements AutoCloseable {
     }
 
     GossipDiscovery node() {
-        return add(GossipDiscovery.start(config.seeds(observer.self().address().toString())));
+        return add(NodeAccess.start(config.seeds(observer.self().address().toString())));
     }
 
     /** Starts a bridge, which copies from the Eureka servers at some ports. */
@@ -142,13 +143,10 @@ final class Company implements AutoCloseable {
     /** Takes the cluster, a seed and the port. */
     static final class BridgeProcess {
         public static void main(String[] arguments) throws InterruptedException {
-            GossipConfig config =
-                    GossipConfig.lan()
-                            .cluster(arguments[0])
-                            .bind("127.0.0.1", 0)
-                            .seeds(arguments[1]);
+            NodeConfig config =
+                    NodeConfig.lan().cluster(arguments[0]).bind("127.0.0.1", 0).seeds(arguments[1]);
             Bridge.start(
-                    GossipDiscovery.start(config),
+                    NodeAccess.start(config),
                     BridgeConfig.create().withPort(Api.EUREKA, arguments[2]));
             Thread.currentThread().join();
         }

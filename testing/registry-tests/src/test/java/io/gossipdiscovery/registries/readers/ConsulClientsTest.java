@@ -11,11 +11,11 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.bridge.Api;
+import io.gossipdiscovery.bridge.internal.config.Api;
+import io.gossipdiscovery.internal.shared.node.PrometheusTargets;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
-import io.gossipdiscovery.spi.node.PrometheusTargets;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;

@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.bridge.Api;
-import io.gossipdiscovery.bridge.Bridge;
-import io.gossipdiscovery.bridge.BridgeConfig;
+import io.gossipdiscovery.bridge.internal.Bridge;
+import io.gossipdiscovery.bridge.internal.config.Api;
+import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
@@ -160,7 +160,7 @@ class OtherSitesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {SpringLine.CONSUL, SpringLine.EUREKA})
-    void springsClientsCallByNameAndFailOver(String starter) throws Exception {
+    void springsClientsCallByNameAndFailover(String starter) throws Exception {
         try (Bridge eureka =
                         Bridge.start(shop.node, BridgeConfig.create().withPort(Api.EUREKA, "0"));
                 Child application =

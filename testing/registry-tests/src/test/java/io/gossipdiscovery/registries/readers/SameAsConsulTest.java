@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
 
-import io.gossipdiscovery.bridge.Api;
+import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.model.Instance;
 
 import org.junit.jupiter.api.AfterAll;

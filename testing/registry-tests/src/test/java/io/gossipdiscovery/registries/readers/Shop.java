@@ -7,10 +7,11 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import com.sun.net.httpserver.HttpServer;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.bridge.Api;
-import io.gossipdiscovery.bridge.Bridge;
-import io.gossipdiscovery.bridge.BridgeConfig;
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.bridge.internal.Bridge;
+import io.gossipdiscovery.bridge.internal.config.Api;
+import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 
@@ -44,9 +45,9 @@ final class Shop implements AutoCloseable {
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-    private final GossipConfig config =
-            GossipConfig.local().cluster("test-" + UUID.randomUUID()).bind("127.0.0.1", 0);
-    final GossipDiscovery node = GossipDiscovery.start(config);
+    private final NodeConfig config =
+            NodeConfig.local().cluster("test-" + UUID.randomUUID()).bind("127.0.0.1", 0);
+    final GossipDiscovery node = NodeAccess.start(config);
     private final Bridge bridge =
             Bridge.start(
                     node,
@@ -118,8 +119,7 @@ final class Shop implements AutoCloseable {
 
     /** Starts a node with these instances. */
     GossipDiscovery start(Instance... instances) {
-        GossipDiscovery member =
-                GossipDiscovery.start(config.seeds(node.self().address().toString()));
+        GossipDiscovery member = NodeAccess.start(config.seeds(node.self().address().toString()));
         nodes.add(member);
         member.replace(List.of(), List.of(instances));
         await().atMost(LIMIT).until(() -> List.of(instances).stream().allMatch(this::isListed));

@@ -5,7 +5,7 @@ import static io.gossipdiscovery.registries.readers.Shop.FIRST;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.gossipdiscovery.bridge.Api;
+import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.registries.clients.Child;
 import io.gossipdiscovery.registries.clients.SpringLine;

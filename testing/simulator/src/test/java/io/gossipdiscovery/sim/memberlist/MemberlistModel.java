@@ -1,6 +1,6 @@
 package io.gossipdiscovery.sim.memberlist;
 
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.runtime.Outbox;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.NodeId;
@@ -31,7 +31,7 @@ public final class MemberlistModel implements Protocol.Factory {
     @Override
     public Protocol create(
             NodeId self,
-            GossipConfig config,
+            NodeConfig config,
             RandomGenerator random,
             Outbox outbox,
             SwimListener listener) {

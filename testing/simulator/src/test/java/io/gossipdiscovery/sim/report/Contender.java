@@ -1,8 +1,8 @@
 package io.gossipdiscovery.sim.report;
 
-import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.config.ProbeConfig;
-import io.gossipdiscovery.config.SuspicionConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.config.ProbeConfig;
+import io.gossipdiscovery.internal.shared.config.SuspicionConfig;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.SimSetup;
 import io.gossipdiscovery.sim.memberlist.MemberlistModel;
@@ -17,7 +17,7 @@ enum Contender {
 
     MEMBERLIST("memberlist model");
 
-    private static final GossipConfig LAN = GossipConfig.lan();
+    private static final NodeConfig LAN = NodeConfig.lan();
 
     private final String title;
 
@@ -51,10 +51,10 @@ enum Contender {
                 : setup;
     }
 
-    private static GossipConfig swimConfig() {
+    private static NodeConfig swimConfig() {
         ProbeConfig probe = LAN.probe();
         SuspicionConfig suspicion = LAN.suspicion();
-        return GossipConfig.lan()
+        return NodeConfig.lan()
                 .probe(
                         it ->
                                 it.withInterval(probe.interval())

@@ -2,7 +2,8 @@ package io.gossipdiscovery.bench.libraries.node;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.model.Instance;
 
 import org.jspecify.annotations.Nullable;
@@ -25,8 +26,8 @@ final class GossipDiscoveryNode implements Node {
 
     GossipDiscoveryNode(int port, int seed) {
         node =
-                GossipDiscovery.start(
-                        GossipConfig.lan()
+                NodeAccess.start(
+                        NodeConfig.lan()
                                 .bind("127.0.0.1", port)
                                 .seeds("127.0.0.1:" + seed)
                                 .key(KEY));

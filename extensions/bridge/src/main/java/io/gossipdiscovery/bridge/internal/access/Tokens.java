@@ -1,8 +1,8 @@
 package io.gossipdiscovery.bridge.internal.access;
 
-import io.gossipdiscovery.bridge.BridgeSettingException;
-import io.gossipdiscovery.spi.BackgroundLog;
-import io.gossipdiscovery.spi.SecretFile;
+import io.gossipdiscovery.bridge.internal.config.BridgeSettingException;
+import io.gossipdiscovery.internal.shared.BackgroundLog;
+import io.gossipdiscovery.internal.shared.SecretFile;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -40,7 +40,7 @@ public final class Tokens {
 
     private final SecretFile file;
 
-    /** By the hash of the token, so that the time of a look-up tells nothing about a token. */
+    /** By the hash of the token, so that the time of a lookup tells nothing about a token. */
     private volatile Map<String, Party> byHash;
 
     private String contents;

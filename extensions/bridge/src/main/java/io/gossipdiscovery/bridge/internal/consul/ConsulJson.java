@@ -4,9 +4,9 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 
+import io.gossipdiscovery.internal.shared.node.Instances;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.routing.Route;
-import io.gossipdiscovery.spi.node.Instances;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;

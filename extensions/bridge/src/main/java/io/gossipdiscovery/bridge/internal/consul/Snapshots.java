@@ -3,10 +3,10 @@ package io.gossipdiscovery.bridge.internal.consul;
 import io.gossipdiscovery.bridge.internal.runtime.ServiceAliases;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.Site;
+import io.gossipdiscovery.internal.shared.LruMap;
 import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.routing.Router;
-import io.gossipdiscovery.spi.LruMap;
 
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +49,7 @@ final class Snapshots {
     private record Source(String name, Route route, Set<String> lists) {}
 
     private final Router router = Router.create();
-    private final Router here = router.withoutFailOver();
+    private final Router here = router.withoutFailover();
     private final ServiceAliases tags = new ServiceAliases(Tags::of);
     private final Map<String, Snapshot> lists = new HashMap<>();
 

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.bridge.internal.dns;
 
-import io.gossipdiscovery.bridge.Api;
-import io.gossipdiscovery.bridge.BridgeSettingException;
+import io.gossipdiscovery.bridge.internal.config.Api;
+import io.gossipdiscovery.bridge.internal.config.BridgeSettingException;
 import io.gossipdiscovery.bridge.internal.dns.DnsAnswers.Transport;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters.Count;
@@ -9,7 +9,7 @@ import io.gossipdiscovery.bridge.internal.runtime.FairLimit;
 import io.gossipdiscovery.bridge.internal.runtime.Guarded;
 import io.gossipdiscovery.bridge.internal.runtime.RateLimit;
 import io.gossipdiscovery.bridge.internal.runtime.ServerPorts;
-import io.gossipdiscovery.spi.BackgroundLog;
+import io.gossipdiscovery.internal.shared.BackgroundLog;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;

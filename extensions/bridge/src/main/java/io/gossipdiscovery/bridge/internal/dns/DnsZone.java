@@ -1,7 +1,7 @@
 package io.gossipdiscovery.bridge.internal.dns;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.bridge.BridgeConfig;
+import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
 import io.gossipdiscovery.bridge.internal.consul.Tags;
 import io.gossipdiscovery.bridge.internal.runtime.Datacenters;
 import io.gossipdiscovery.bridge.internal.runtime.RemoteInstances;
@@ -41,7 +41,7 @@ final class DnsZone {
     private final GossipDiscovery node;
     private final Datacenters datacenters;
     private final ServiceAliases tags = new ServiceAliases(Tags::of);
-    private final Router here = Router.create().withoutFailOver();
+    private final Router here = Router.create().withoutFailover();
 
     DnsZone(GossipDiscovery node, BridgeConfig config) {
         this.node = node;

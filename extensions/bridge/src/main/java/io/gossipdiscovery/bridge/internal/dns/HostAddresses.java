@@ -26,13 +26,13 @@ import java.util.stream.Collectors;
  * proxy that asks only the bridge could not follow a CNAME. Used on the event loop.
  */
 final class HostAddresses implements AutoCloseable {
-    /** Minimum time between two look-ups of a name. The JVM has a cache, too. */
+    /** Minimum time between two lookups of a name. The JVM has a cache, too. */
     private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /** Maximum number of look-ups at a time. The others wait, at most one for each host. */
+    /** Maximum number of lookups at a time. The others wait, at most one for each host. */
     private static final int MAX_THREADS = 16;
 
-    /** Maximum number of look-ups at a time for one party, whose names may all hang. */
+    /** Maximum number of lookups at a time for one party, whose names may all hang. */
     private static final int MAX_PER_PARTY = 4;
 
     /** Finds the address of a name. May block. */
@@ -54,7 +54,7 @@ final class HostAddresses implements AutoCloseable {
                     new DefaultThreadFactory("gossip-bridge-names", true),
                     new ThreadPoolExecutor.DiscardPolicy());
 
-    /** The look-ups of one party. Thread-safe. */
+    /** The lookups of one party. Thread-safe. */
     private final class PartyQueue {
         private final Deque<Host> waiting = new ArrayDeque<>();
         private int workers;
@@ -78,7 +78,7 @@ final class HostAddresses implements AutoCloseable {
             return waiting.poll();
         }
 
-        /** Drops the waiting look-ups of all other hosts, and returns whether the queue is idle. */
+        /** Drops the waiting lookups of all other hosts, and returns whether the queue is idle. */
         synchronized boolean retain(Set<String> names) {
             waiting.removeIf(it -> !names.contains(it.name));
             return workers == 0;
@@ -127,7 +127,7 @@ final class HostAddresses implements AutoCloseable {
         threads.allowCoreThreadTimeOut(true);
     }
 
-    /** Returns the last known address, or null. Begins a look-up if the last one is old. */
+    /** Returns the last known address, or null. Begins a lookup if the last one is old. */
     @Nullable InetAddress get(Instance instance, long nowNanos) {
         Host host = hosts.computeIfAbsent(instance.host(), any -> new Host(instance, nowNanos));
         InetAddress known = host.address;

@@ -26,11 +26,11 @@ import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters.Count;
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
 import io.gossipdiscovery.bridge.internal.runtime.Guarded;
 import io.gossipdiscovery.bridge.internal.runtime.Scheduler;
+import io.gossipdiscovery.internal.shared.BackgroundLog;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.Subscription;
-import io.gossipdiscovery.spi.BackgroundLog;
 import io.netty.channel.Channel;
 
 import org.jspecify.annotations.Nullable;

@@ -13,11 +13,11 @@ import io.gossipdiscovery.bridge.internal.runtime.ServiceAliases;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.PortStatus;
+import io.gossipdiscovery.internal.shared.node.ClientView;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.routing.Router;
-import io.gossipdiscovery.spi.node.ClientView;
 import io.netty.util.NetUtil;
 
 import org.jspecify.annotations.Nullable;
@@ -250,8 +250,8 @@ final class Listing {
                                                     == PortStatus.ANSWERING;
                             if (entry.isUp() && staysUp) {
                                 all.add(new Listed(service, entry, InstanceStatus.UP));
-                            } else if (reason != Route.Reason.LOST
-                                    && reason != Route.Reason.SUSPENDED) {
+                            } else if (reason != Route.Reason.DEAD
+                                    && reason != Route.Reason.UNREACHABLE) {
                                 all.add(
                                         new Listed(
                                                 service, entry, notUp(entry.instance().status())));

@@ -8,8 +8,8 @@ import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
 
 import io.gossipdiscovery.bridge.internal.registry.Capacity;
+import io.gossipdiscovery.internal.shared.Printable;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.spi.Printable;
 
 import java.io.FilterInputStream;
 import java.io.IOException;

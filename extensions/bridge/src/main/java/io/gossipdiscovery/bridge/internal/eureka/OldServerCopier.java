@@ -8,9 +8,9 @@ import io.gossipdiscovery.bridge.internal.registry.EurekaRegistration;
 import io.gossipdiscovery.bridge.internal.registry.Registry;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.Guarded;
+import io.gossipdiscovery.internal.shared.BackgroundLog;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Subscription;
-import io.gossipdiscovery.spi.BackgroundLog;
 import io.netty.util.concurrent.DefaultThreadFactory;
 
 import org.slf4j.Logger;

@@ -2,9 +2,9 @@ package io.gossipdiscovery.bridge.internal.eureka;
 
 import io.gossipdiscovery.bridge.internal.http.Refusal;
 import io.gossipdiscovery.bridge.internal.runtime.RateLimit;
-import io.gossipdiscovery.spi.BackgroundLog;
-import io.gossipdiscovery.spi.LruMap;
-import io.gossipdiscovery.spi.Printable;
+import io.gossipdiscovery.internal.shared.BackgroundLog;
+import io.gossipdiscovery.internal.shared.LruMap;
+import io.gossipdiscovery.internal.shared.Printable;
 
 import org.slf4j.Logger;
 

@@ -3,8 +3,8 @@ package io.gossipdiscovery.bridge.internal.eureka;
 import io.gossipdiscovery.bridge.internal.http.Refusal;
 import io.gossipdiscovery.bridge.internal.registry.EurekaRegistration;
 import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.internal.shared.node.ClientView;
 import io.gossipdiscovery.model.ServiceName;
-import io.gossipdiscovery.spi.node.ClientView;
 
 import java.util.Optional;
 

@@ -13,8 +13,8 @@ import io.gossipdiscovery.bridge.internal.link.LinkCounters.Count;
 import io.gossipdiscovery.bridge.internal.link.LinkKeys;
 import io.gossipdiscovery.bridge.internal.link.Poll;
 import io.gossipdiscovery.bridge.internal.link.PollFailure;
+import io.gossipdiscovery.internal.shared.LruMap;
 import io.gossipdiscovery.model.Subscription;
-import io.gossipdiscovery.spi.LruMap;
 
 import java.util.LinkedHashSet;
 import java.util.List;

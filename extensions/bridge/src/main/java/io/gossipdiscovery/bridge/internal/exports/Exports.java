@@ -7,13 +7,13 @@ import io.gossipdiscovery.bridge.internal.link.SiteSettings;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings.LinkSettings;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.internal.shared.LruMap;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.routing.Router;
-import io.gossipdiscovery.spi.LruMap;
 
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +32,7 @@ final class Exports {
     /** Maximum number of cached exports. At the limit, the one not used lately is dropped. */
     private static final int MAX_CACHED = 128;
 
-    private final Router router = Router.create().withoutFailOver();
+    private final Router router = Router.create().withoutFailover();
     private final String home;
     private final int weight;
     private final @Nullable Ingress ingress;

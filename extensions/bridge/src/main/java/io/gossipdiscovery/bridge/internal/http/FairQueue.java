@@ -1,8 +1,8 @@
 package io.gossipdiscovery.bridge.internal.http;
 
 import io.gossipdiscovery.bridge.internal.runtime.Guarded;
+import io.gossipdiscovery.internal.shared.LruMap;
 import io.gossipdiscovery.model.Subscription;
-import io.gossipdiscovery.spi.LruMap;
 
 import org.jspecify.annotations.Nullable;
 

@@ -4,11 +4,11 @@ import io.gossipdiscovery.bridge.internal.link.InstanceGroup;
 import io.gossipdiscovery.bridge.internal.link.InstanceGroups;
 import io.gossipdiscovery.bridge.internal.link.SharedMetadata;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings.LinkSettings;
+import io.gossipdiscovery.internal.shared.node.Instances;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.SiteLink;
-import io.gossipdiscovery.spi.node.Instances;
 
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -120,7 +120,7 @@ final class ImportCheck {
                 new Instance.Remote(
                         link.site(),
                         link.imports().contains(service),
-                        link.failOver().contains(service),
+                        link.failover().contains(service),
                         sent.remote().map(Instance.Remote::instancesBehind).orElse(0),
                         sent.remote().map(Instance.Remote::weight).orElse(SiteLink.FULL_WEIGHT));
         return sent.withRemote(remote)

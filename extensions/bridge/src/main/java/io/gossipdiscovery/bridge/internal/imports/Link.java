@@ -7,9 +7,9 @@ import io.gossipdiscovery.bridge.internal.link.LinkKeys;
 import io.gossipdiscovery.bridge.internal.link.PollFailure;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings.LinkSettings;
 import io.gossipdiscovery.bridge.internal.runtime.Guarded;
+import io.gossipdiscovery.internal.shared.BackgroundLog;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.model.SiteLink.State;
-import io.gossipdiscovery.spi.BackgroundLog;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -98,7 +98,7 @@ public final class Link {
     public void stop() {
         poller.stop();
         state = null;
-        guarded(() -> report(State.SILENT, Duration.ZERO, "link node has stopped"));
+        guarded(() -> report(State.DISCONNECTED, Duration.ZERO, "link node has stopped"));
     }
 
     private final class Results implements Poller.Listener {
@@ -189,14 +189,14 @@ public final class Link {
         }
 
         return context.config().links().indexOf(config)
-                + (next == State.SILENT ? SiteLink.MAX_LINKS : 0);
+                + (next == State.DISCONNECTED ? SiteLink.MAX_LINKS : 0);
     }
 
     private void log(State next, String problem) {
         String effect =
                 switch (next) {
                     case LINKED -> "works";
-                    case SILENT -> "is silent, and this node keeps its imports";
+                    case DISCONNECTED -> "is silent, and this node keeps its imports";
 
                     default -> "does not work yet, and this node tries again";
                 };

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 
 /** The addresses behind the URLs of a link. Used on the event loop, which never waits for DNS. */
 final class LinkAddresses {
-    /** Minimum time between two look-ups of a name. */
+    /** Minimum time between two lookups of a name. */
     private static final long LOOK_UP_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** Maximum number of addresses of one name. The others are not used. */

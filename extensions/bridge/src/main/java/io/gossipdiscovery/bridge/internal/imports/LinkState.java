@@ -59,7 +59,7 @@ final class LinkState {
     void tick(long nowNanos) {
         silenceNanos += Math.min(nowNanos - tickNanos, MAX_TICK_NANOS);
         tickNanos = nowNanos;
-        update(silenceNanos >= SILENT_AFTER.toNanos() ? State.SILENT : state, nowNanos);
+        update(silenceNanos >= SILENT_AFTER.toNanos() ? State.DISCONNECTED : state, nowNanos);
     }
 
     /**

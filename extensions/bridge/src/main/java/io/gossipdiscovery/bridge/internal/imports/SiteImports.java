@@ -30,7 +30,7 @@ final class SiteImports {
     private final ClusterNode node;
     private final String site;
     private final List<String> wanted;
-    private final List<String> failOver;
+    private final List<String> failover;
     private final ImportCheck check;
     private final ImportQuota quota;
     private final LocalAddresses localAddresses;
@@ -63,7 +63,7 @@ final class SiteImports {
         node = context.node();
         site = link.site();
         wanted = link.wanted();
-        failOver = link.failOver();
+        failover = link.failover();
         standby = new StandbyCheck(context.network());
         check = new ImportCheck(link, node.self().address());
         repair = new ImportRepair(site);
@@ -100,7 +100,7 @@ final class SiteImports {
         imports = share.imports();
         problems = checked.problems();
         withoutInstance =
-                failOver.stream()
+                failover.stream()
                         .filter(it -> checked.services().getOrDefault(it, List.of()).isEmpty())
                         .toList();
         withoutRoom = new ArrayList<>(share.leftOut());
@@ -182,7 +182,7 @@ final class SiteImports {
     void releaseSuspended() {
         for (Map.Entry<Instance, PortStatus> check : node.catalog().portChecks().entrySet()) {
             Instance.Key key = check.getKey().key();
-            if (check.getValue() == PortStatus.SUSPENDED && imports.containsKey(key)) {
+            if (check.getValue() == PortStatus.UNREACHABLE && imports.containsKey(key)) {
                 node.held().release(key);
             }
         }
@@ -194,7 +194,7 @@ final class SiteImports {
         add(all, site + " does not export ", answer.notExported());
         add(all, site + " has more instances than a link carries: ", answer.tooLarge());
         add(all, "the link node has no room for ", withoutRoom);
-        add(all, "the link nodes differ in import or fail-over: ", withOtherSettings());
+        add(all, "the link nodes differ in import or failover: ", withOtherSettings());
         all.addAll(problems);
         if (all.isEmpty()) { // otherwise, one of those is the cause
             add(all, site + " has no instance of ", withoutInstance);

@@ -3,8 +3,8 @@ package io.gossipdiscovery.bridge.internal.imports;
 import io.gossipdiscovery.bridge.internal.access.TlsFiles;
 import io.gossipdiscovery.bridge.internal.link.LinkNetwork;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings;
+import io.gossipdiscovery.internal.shared.TcpProbe;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.spi.TcpProbe;
 import io.netty.channel.EventLoop;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -28,7 +28,7 @@ import javax.net.ssl.SSLException;
 
 /** Does the I/O of a link node with sockets and the JDK's resolver. */
 public final class SocketLinkNetwork implements LinkNetwork, AutoCloseable {
-    /** The number of look-ups at a time, and that of probes. Each URL or link has one at most. */
+    /** The number of lookups at a time, and that of probes. Each URL or link has one at most. */
     private static final int THREADS = 4;
 
     private final EventLoop loop;

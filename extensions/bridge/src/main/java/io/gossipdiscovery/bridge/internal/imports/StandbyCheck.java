@@ -1,9 +1,9 @@
 package io.gossipdiscovery.bridge.internal.imports;
 
 import io.gossipdiscovery.bridge.internal.link.LinkNetwork;
+import io.gossipdiscovery.internal.shared.TcpProbe;
+import io.gossipdiscovery.internal.shared.TcpProbe.Result;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.spi.TcpProbe;
-import io.gossipdiscovery.spi.TcpProbe.Result;
 
 import java.util.Collection;
 import java.util.Comparator;

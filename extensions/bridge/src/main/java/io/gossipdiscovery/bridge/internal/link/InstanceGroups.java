@@ -1,7 +1,7 @@
 package io.gossipdiscovery.bridge.internal.link;
 
+import io.gossipdiscovery.internal.shared.node.Instances;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.spi.node.Instances;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -1,10 +1,10 @@
 package io.gossipdiscovery.bridge.internal.link;
 
-import io.gossipdiscovery.bridge.BridgeSettingException;
+import io.gossipdiscovery.bridge.internal.config.BridgeSettingException;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings.LinkSettings;
-import io.gossipdiscovery.config.SecurityConfig;
-import io.gossipdiscovery.spi.BackgroundLog;
-import io.gossipdiscovery.spi.SecretFile;
+import io.gossipdiscovery.internal.shared.BackgroundLog;
+import io.gossipdiscovery.internal.shared.SecretFile;
+import io.gossipdiscovery.internal.shared.config.SecurityConfig;
 
 import org.slf4j.Logger;
 

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.bridge.internal.link;
 
+import io.gossipdiscovery.internal.shared.TcpProbe;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.spi.TcpProbe;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

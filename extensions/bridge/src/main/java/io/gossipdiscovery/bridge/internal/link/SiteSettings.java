@@ -1,6 +1,6 @@
 package io.gossipdiscovery.bridge.internal.link;
 
-import io.gossipdiscovery.bridge.BridgeSettingException;
+import io.gossipdiscovery.bridge.internal.config.BridgeSettingException;
 import io.gossipdiscovery.bridge.internal.runtime.ServerPorts;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.ServiceName;
@@ -46,7 +46,7 @@ public record SiteSettings(
                     "tls-key",
                     "tls-trust");
     public static final List<String> LINK_NAMES =
-            List.of("site", "url", "key-file", "export", "import", "fail-over");
+            List.of("site", "url", "key-file", "export", "import", "failover");
 
     /** Maximum number of services in one setting, so that a poll has room for those of two. */
     private static final int MAX_SERVICES = Poll.MAX_SERVICES / 2;
@@ -58,7 +58,7 @@ public record SiteSettings(
      * @param urls where the link nodes of the other site listen. Imports need them
      * @param exports the services that the other site may import
      * @param imports the services that are listed under names such as {@code ledger--us}
-     * @param failOver the services whose calls go to the other site while this one has too few
+     * @param failover the services whose calls go to the other site while this one has too few
      *     instances
      */
     public record LinkSettings(
@@ -67,10 +67,10 @@ public record SiteSettings(
             List<URI> urls,
             List<String> exports,
             List<String> imports,
-            List<String> failOver) {
+            List<String> failover) {
         /** Returns all services that the link asks for, the most important first. */
         public List<String> wanted() {
-            return Stream.concat(imports.stream(), failOver.stream()).distinct().toList();
+            return Stream.concat(imports.stream(), failover.stream()).distinct().toList();
         }
     }
 
@@ -128,7 +128,7 @@ public record SiteSettings(
                 list(values, "url").stream().map(it -> url(site, it)).toList(),
                 services(site, values, "export"),
                 services(site, values, "import"),
-                services(site, values, "fail-over"));
+                services(site, values, "failover"));
     }
 
     private static String siteName(Map<String, String> values, String setting) {
@@ -235,7 +235,7 @@ public record SiteSettings(
                     link.site);
             requirePlainNames(link, "export", link.exports, sites);
             requirePlainNames(link, "import", link.imports, sites);
-            requirePlainNames(link, "fail-over", link.failOver, sites);
+            requirePlainNames(link, "failover", link.failover, sites);
             ingress.ifPresent(it -> link.exports.forEach(it::check));
         }
     }

@@ -1,8 +1,8 @@
 package io.gossipdiscovery.bridge.internal.link;
 
-import io.gossipdiscovery.bridge.BridgeSettingException;
+import io.gossipdiscovery.bridge.internal.config.BridgeSettingException;
+import io.gossipdiscovery.internal.shared.BackgroundLog;
 import io.gossipdiscovery.model.SiteLink;
-import io.gossipdiscovery.spi.BackgroundLog;
 
 import org.slf4j.Logger;
 

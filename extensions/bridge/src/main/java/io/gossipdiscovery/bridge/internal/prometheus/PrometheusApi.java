@@ -7,7 +7,7 @@ import io.gossipdiscovery.bridge.internal.http.Handler;
 import io.gossipdiscovery.bridge.internal.http.Refusal;
 import io.gossipdiscovery.bridge.internal.http.Request;
 import io.gossipdiscovery.bridge.internal.http.Response;
-import io.gossipdiscovery.spi.node.PrometheusTargets;
+import io.gossipdiscovery.internal.shared.node.PrometheusTargets;
 
 import java.util.List;
 import java.util.Set;

@@ -3,7 +3,7 @@ package io.gossipdiscovery.bridge.internal.prometheus;
 import com.google.gson.JsonObject;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.bridge.Api;
+import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.bridge.internal.http.Handler;
 import io.gossipdiscovery.bridge.internal.http.Refusal;
 import io.gossipdiscovery.bridge.internal.http.Request;
@@ -14,6 +14,7 @@ import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.diagnostics.Diagnostics;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.SiteLink;
 
@@ -78,12 +79,12 @@ public record StatusApi(
     /** DNS does not count, because it has no tokens, so nobody could protect it. */
     private boolean isUnprotected() {
         return context.config().open().stream().anyMatch(it -> it != Api.DNS)
-                || context.node().diagnostics().encryption().isUnprotected();
+                || NodeAccess.inspect(context.node()).encryption().isUnprotected();
     }
 
     private String metrics() {
         GossipDiscovery node = context.node();
-        Samples out = new Samples(node.config().cluster());
+        Samples out = new Samples(node.cluster());
         context.counters()
                 .snapshot()
                 .forEach((name, count) -> out.add("bridge_" + name + "_total", count));

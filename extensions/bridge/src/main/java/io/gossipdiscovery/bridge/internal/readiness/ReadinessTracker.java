@@ -1,16 +1,16 @@
 package io.gossipdiscovery.bridge.internal.readiness;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.bridge.Api;
+import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.bridge.internal.http.Refusal;
 import io.gossipdiscovery.bridge.internal.registry.ClusterRegistrations;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.internal.shared.BackgroundLog;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.Subscription;
-import io.gossipdiscovery.spi.BackgroundLog;
 
 import org.slf4j.Logger;
 

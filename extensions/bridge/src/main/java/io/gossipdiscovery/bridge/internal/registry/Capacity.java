@@ -1,7 +1,7 @@
 package io.gossipdiscovery.bridge.internal.registry;
 
+import io.gossipdiscovery.internal.shared.node.Instances;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.spi.node.Instances;
 
 import java.util.Collection;
 import java.util.Comparator;

@@ -2,9 +2,9 @@ package io.gossipdiscovery.bridge.internal.registry;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
+import io.gossipdiscovery.internal.shared.BackgroundLog;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
-import io.gossipdiscovery.spi.BackgroundLog;
 
 import org.slf4j.Logger;
 

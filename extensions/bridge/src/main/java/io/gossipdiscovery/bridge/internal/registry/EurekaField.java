@@ -1,8 +1,8 @@
 package io.gossipdiscovery.bridge.internal.registry;
 
+import io.gossipdiscovery.internal.shared.node.Instances;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.spi.node.Instances;
 
 import java.util.Map;
 

@@ -1,11 +1,11 @@
 package io.gossipdiscovery.bridge.internal.registry;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.internal.shared.node.Instances;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
-import io.gossipdiscovery.spi.node.Instances;
 
 import java.util.EnumMap;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package io.gossipdiscovery.bridge.internal.registry;
 
 import io.gossipdiscovery.bridge.internal.runtime.AllowedAddresses;
+import io.gossipdiscovery.internal.shared.LruMap;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.spi.LruMap;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.DefaultThreadFactory;
 
@@ -22,10 +22,10 @@ public final class HostNameCache implements AutoCloseable {
     /** Maximum number of names. At the limit, the one that was not used lately is forgotten. */
     private static final int MAX_NAMES = 8192;
 
-    /** Maximum number of look-ups at a time. Their threads run only while there is work. */
+    /** Maximum number of lookups at a time. Their threads run only while there is work. */
     private static final int THREADS = 4;
 
-    /** Age of an answer at which its next use starts another look-up. */
+    /** Age of an answer at which its next use starts another lookup. */
     private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     private final Map<String, Name> names = new LruMap<>(MAX_NAMES);

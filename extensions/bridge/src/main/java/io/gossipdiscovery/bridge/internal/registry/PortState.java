@@ -1,7 +1,7 @@
 package io.gossipdiscovery.bridge.internal.registry;
 
-import io.gossipdiscovery.spi.TcpProbe;
-import io.gossipdiscovery.spi.TcpProbe.Result;
+import io.gossipdiscovery.internal.shared.TcpProbe;
+import io.gossipdiscovery.internal.shared.TcpProbe.Result;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.gossipdiscovery.bridge.internal.registry;
 
 import io.gossipdiscovery.bridge.internal.registry.PortState.Verdict;
+import io.gossipdiscovery.internal.shared.TcpProbe.Result;
 import io.gossipdiscovery.model.Holding;
-import io.gossipdiscovery.spi.TcpProbe.Result;
 
 import java.util.ArrayList;
 import java.util.Collection;

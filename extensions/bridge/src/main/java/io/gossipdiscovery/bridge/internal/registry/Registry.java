@@ -8,12 +8,12 @@ import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters.Count;
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
 import io.gossipdiscovery.bridge.internal.runtime.FairLimit;
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.internal.shared.BackgroundLog;
+import io.gossipdiscovery.internal.shared.LruMap;
+import io.gossipdiscovery.internal.shared.TcpProbe;
+import io.gossipdiscovery.internal.shared.node.Instances;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.spi.BackgroundLog;
-import io.gossipdiscovery.spi.LruMap;
-import io.gossipdiscovery.spi.TcpProbe;
-import io.gossipdiscovery.spi.node.Instances;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

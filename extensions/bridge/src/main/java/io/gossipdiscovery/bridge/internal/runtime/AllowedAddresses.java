@@ -1,7 +1,7 @@
 package io.gossipdiscovery.bridge.internal.runtime;
 
+import io.gossipdiscovery.internal.shared.node.Instances;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.spi.node.Instances;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;

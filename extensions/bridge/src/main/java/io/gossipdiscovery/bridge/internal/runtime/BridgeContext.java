@@ -1,7 +1,7 @@
 package io.gossipdiscovery.bridge.internal.runtime;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.bridge.BridgeConfig;
+import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
 import io.netty.channel.EventLoop;
 
 /**

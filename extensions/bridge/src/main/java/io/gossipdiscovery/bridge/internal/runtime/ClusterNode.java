@@ -3,7 +3,8 @@ package io.gossipdiscovery.bridge.internal.runtime;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.HeldInstances;
-import io.gossipdiscovery.diagnostics.EndedInstance;
+import io.gossipdiscovery.internal.shared.diagnostics.EndedInstance;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
@@ -78,7 +79,7 @@ public interface ClusterNode {
 
             @Override
             public boolean hasOtherSeeds() {
-                return node.diagnostics().seeds().stream()
+                return NodeAccess.inspect(node).seeds().stream()
                         .anyMatch(seed -> !seed.addresses().equals(List.of(self().address())));
             }
 
@@ -89,7 +90,7 @@ public interface ClusterNode {
 
             @Override
             public List<Instance> endedInstances() {
-                return node.diagnostics().endedInstances().stream()
+                return NodeAccess.inspect(node).endedInstances().stream()
                         .map(EndedInstance::instance)
                         .toList();
             }

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.bridge.internal.runtime;
 
-import io.gossipdiscovery.bridge.BridgeConfig;
+import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.Site;
 
@@ -37,7 +37,7 @@ public final class Datacenters {
         return config.hasDatacenter() ? config.datacenter() : home.orElse(config.datacenter());
     }
 
-    /** Returns the own name, and then the other sites in the order of fail-over. */
+    /** Returns the own name, and then the other sites in the order of failover. */
     public List<String> all() {
         return Stream.concat(Stream.of(own()), others.stream()).distinct().toList();
     }

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.bridge.internal.runtime;
 
-import io.gossipdiscovery.spi.LruMap;
+import io.gossipdiscovery.internal.shared.LruMap;
 
 import java.util.Map;
 import java.util.concurrent.TimeUnit;

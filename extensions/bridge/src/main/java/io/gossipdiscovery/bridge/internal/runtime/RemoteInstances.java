@@ -1,8 +1,8 @@
 package io.gossipdiscovery.bridge.internal.runtime;
 
 import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.internal.shared.node.ClientView;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.spi.node.ClientView;
 
 import java.util.LinkedHashSet;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.bridge.internal.runtime;
 
-import io.gossipdiscovery.bridge.Api;
-import io.gossipdiscovery.bridge.BridgeSettingException;
+import io.gossipdiscovery.bridge.internal.config.Api;
+import io.gossipdiscovery.bridge.internal.config.BridgeSettingException;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;

@@ -2,10 +2,10 @@ package io.gossipdiscovery.bridge.internal.runtime;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.internal.shared.LruMap;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.routing.Router;
-import io.gossipdiscovery.spi.LruMap;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +24,7 @@ public final class ServiceAliases {
 
     private record Names(Route route, List<String> common) {}
 
-    private final Router here = Router.create().withoutFailOver();
+    private final Router here = Router.create().withoutFailover();
     private final Map<String, Names> services = new LruMap<>(MAX_SERVICES);
     private final Function<Instance, List<String>> namesOf;
     private long catalogVersion = -1;

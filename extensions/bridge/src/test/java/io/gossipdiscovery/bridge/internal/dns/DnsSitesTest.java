@@ -55,7 +55,7 @@ class DnsSitesTest {
     }
 
     @Test
-    void onlyNamesWithoutASiteFailOver() throws IOException {
+    void onlyNamesWithoutASiteFailover() throws IOException {
         assertThat(ask("web.orders.service", Type.A)).containsExactly("127.0.0.2");
 
         TwoSites.endOrdersHere(bridge);

@@ -3,8 +3,8 @@ package io.gossipdiscovery.bridge.internal.eureka;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 
-import io.gossipdiscovery.bridge.Api;
-import io.gossipdiscovery.bridge.Bridge;
+import io.gossipdiscovery.bridge.internal.Bridge;
+import io.gossipdiscovery.bridge.internal.config.Api;
 
 import java.io.IOException;
 import java.io.InputStream;

@@ -13,16 +13,16 @@ import com.google.gson.JsonObject;
 import com.sun.net.httpserver.HttpServer;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.bridge.Api;
-import io.gossipdiscovery.bridge.Bridge;
-import io.gossipdiscovery.bridge.BridgeConfig;
+import io.gossipdiscovery.bridge.internal.Bridge;
+import io.gossipdiscovery.bridge.internal.config.Api;
+import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
 import io.gossipdiscovery.bridge.internal.eureka.Clients.Answer;
 import io.gossipdiscovery.bridge.internal.registry.Nodes;
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.node.MemoryNetwork;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
-import io.gossipdiscovery.spi.node.MemoryNetwork;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -140,7 +140,7 @@ class EurekaApiTest {
     @Test
     void aMemberWhoseGossipFailsStaysUpUntilItEnds() throws IOException {
         MemoryNetwork network = new MemoryNetwork();
-        GossipConfig config = GossipConfig.local().bind("127.0.0.1", 0);
+        NodeConfig config = NodeConfig.local().bind("127.0.0.1", 0);
         List<GossipDiscovery> members = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
             GossipDiscovery member =
@@ -156,7 +156,7 @@ class EurekaApiTest {
         awaitText(bridge, "GET vips/stock", "\"UP_3_\"");
 
         network.partition(Set.of(members.get(2).self().address()));
-        await().until(() -> !first.catalog().lost("stock").isEmpty());
+        await().until(() -> !first.catalog().dead("stock").isEmpty());
         awaitText(bridge, "GET vips/stock", "\"UP_3_\"");
 
         members.get(2).close();

@@ -5,12 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
-import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.config.SecurityMode;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.config.SecurityMode;
+import io.gossipdiscovery.internal.shared.node.MemoryNetwork;
+import io.gossipdiscovery.internal.shared.node.SeedLists;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
-import io.gossipdiscovery.spi.node.MemoryNetwork;
-import io.gossipdiscovery.spi.node.SeedLists;
 
 import org.junit.jupiter.api.Test;
 
@@ -63,8 +63,8 @@ class ClusterKnowledgeTest {
     }
 
     private GossipDiscovery start(int number, String... seeds) {
-        GossipConfig config =
-                GossipConfig.local()
+        NodeConfig config =
+                NodeConfig.local()
                         .bind("10.0.0." + number, 7946)
                         .security(it -> it.withMode(SecurityMode.NONE))
                         .seeds(seeds);

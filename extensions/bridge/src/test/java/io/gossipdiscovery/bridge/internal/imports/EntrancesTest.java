@@ -11,8 +11,9 @@ import io.gossipdiscovery.bridge.internal.registry.EurekaRegistration;
 import io.gossipdiscovery.bridge.internal.registry.Registry;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
-import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.config.SecurityMode;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.config.SecurityMode;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.internal.swim.membership.ReceivedMetadata;
 import io.gossipdiscovery.internal.swim.message.MetadataCodec;
 import io.gossipdiscovery.internal.swim.message.Rumor;
@@ -66,8 +67,8 @@ class EntrancesTest {
     }
 
     private static GossipDiscovery start(String advertised) {
-        return GossipDiscovery.start(
-                GossipConfig.local()
+        return NodeAccess.start(
+                NodeConfig.local()
                         .cluster("test-" + UUID.randomUUID())
                         .bind("127.0.0.1", 0)
                         .bind(it -> it.withAdvertisedAddress(advertised))

@@ -3,7 +3,8 @@ package io.gossipdiscovery.bridge.internal.imports;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
@@ -78,7 +79,7 @@ class ImportQuotaTest {
                 new ImportQuota().divide(sites.get(0), services, Set.of(), List.of());
 
         assertThat(share.imports()).hasSizeBetween(1500, 1999);
-        try (GossipDiscovery node = GossipDiscovery.start(GossipConfig.local())) {
+        try (GossipDiscovery node = NodeAccess.start(NodeConfig.local())) {
             share.imports().values().forEach(it -> node.held().hold(it, Holding.ELSEWHERE));
             for (String site : sites) {
                 node.held()

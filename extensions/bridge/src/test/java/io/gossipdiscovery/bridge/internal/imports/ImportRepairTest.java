@@ -73,7 +73,7 @@ class ImportRepairTest {
         assertThat(dueAtSecondAnswer(ORDERS.withVersion("2"))).isEmpty();
         assertThat(dueAtSecondAnswer(ORDERS)).as("takes an equal copy").hasSize(1);
 
-        announce(other, State.SILENT);
+        announce(other, State.DISCONNECTED);
 
         assertThat(dueAtSecondAnswer()).hasSize(1);
         assertThat(dueAtSecondAnswer(ORDERS.withVersion("2"))).hasSize(1);

@@ -36,10 +36,10 @@ class LinkStateTest {
         pass(2600);
         assertThat(link.state()).isEqualTo(State.LINKED);
         pass(100);
-        assertThat(link.state()).isEqualTo(State.SILENT);
+        assertThat(link.state()).isEqualTo(State.DISCONNECTED);
         assertThat(link.problem()).isEqualTo("us does not answer");
         pass(3_600_000);
-        assertThat(link.state()).isEqualTo(State.SILENT);
+        assertThat(link.state()).isEqualTo(State.DISCONNECTED);
 
         answer(80, "");
         assertThat(link.state()).isEqualTo(State.LINKED);

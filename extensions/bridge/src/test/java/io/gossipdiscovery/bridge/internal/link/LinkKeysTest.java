@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossipdiscovery.bridge.internal.link.SiteSettings.LinkSettings;
-import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.spi.BackgroundLog;
+import io.gossipdiscovery.internal.shared.BackgroundLog;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -53,7 +53,7 @@ class LinkKeysTest {
         for (List<String> step : List.of(List.of(OLD, NEW), List.of(NEW, OLD), List.of(NEW))) {
             for (LinkKeys side : List.of(eu, us)) {
                 Files.write(side.link().keyFile(), step);
-                side.reload(GossipConfig.local().security(), List.of());
+                side.reload(NodeConfig.local().security(), List.of());
                 assertLinked(eu, us);
                 assertLinked(us, eu);
             }
@@ -67,7 +67,7 @@ class LinkKeysTest {
         LinkKeys eu = keys("eu", "us");
         for (String broken : List.of("", NEW + "\nsecret", "plain")) {
             Files.writeString(eu.link().keyFile(), broken);
-            eu.reload(GossipConfig.local().security(), List.of());
+            eu.reload(NodeConfig.local().security(), List.of());
         }
 
         assertLinked(eu, keys("us", "eu"));

@@ -7,9 +7,10 @@ import com.google.gson.JsonParser;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.http.Response;
 import io.gossipdiscovery.bridge.internal.runtime.ServedNode;
+import io.gossipdiscovery.internal.shared.node.MonitoredInstance;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
-import io.gossipdiscovery.spi.node.MonitoredInstance;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -58,8 +59,10 @@ class PrometheusApiTest {
     @Test
     void aCrashedInstanceStaysForAWhileIfAnotherOneRuns() {
         try (GossipDiscovery other =
-                GossipDiscovery.start(
-                        bridge.node.config().seeds(bridge.node.self().address().toString()))) {
+                NodeAccess.start(
+                        NodeAccess.inspect(bridge.node)
+                                .config()
+                                .seeds(bridge.node.self().address().toString()))) {
             other.register(Instance.of("orders", "a", "127.0.0.1", 80));
             bridge.await(() -> bridge.node.catalog().all("orders").size() == 1);
         }

@@ -2,7 +2,8 @@ package io.gossipdiscovery.bridge.internal.registry;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.model.Instance;
 
 import org.awaitility.Awaitility;
@@ -33,8 +34,8 @@ public final class Nodes implements AutoCloseable {
                         .map(it -> it.self().address().toString())
                         .toList();
         GossipDiscovery node =
-                GossipDiscovery.start(
-                        GossipConfig.local().cluster(cluster).bind("127.0.0.1", 0).seeds(seeds));
+                NodeAccess.start(
+                        NodeConfig.local().cluster(cluster).bind("127.0.0.1", 0).seeds(seeds));
         nodes.add(node);
         await().until(() -> !node.diagnostics().isJoining());
         return node;

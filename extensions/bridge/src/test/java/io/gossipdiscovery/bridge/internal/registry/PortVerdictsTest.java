@@ -3,9 +3,9 @@ package io.gossipdiscovery.bridge.internal.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.bridge.internal.registry.PortState.Verdict;
+import io.gossipdiscovery.internal.shared.TcpProbe.Result;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.spi.TcpProbe.Result;
 import io.netty.channel.ChannelException;
 import io.netty.channel.ConnectTimeoutException;
 

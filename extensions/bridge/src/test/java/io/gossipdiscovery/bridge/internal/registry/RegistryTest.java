@@ -2,12 +2,12 @@ package io.gossipdiscovery.bridge.internal.registry;
 
 import static io.gossipdiscovery.bridge.internal.registry.Nodes.await;
 import static io.gossipdiscovery.bridge.internal.registry.Nodes.awaitIds;
+import static io.gossipdiscovery.internal.shared.TcpProbe.Result.ACCEPTED;
+import static io.gossipdiscovery.internal.shared.TcpProbe.Result.NO_REPLY;
+import static io.gossipdiscovery.internal.shared.TcpProbe.Result.REFUSED;
 import static io.gossipdiscovery.model.InstanceStatus.DOWN;
 import static io.gossipdiscovery.model.InstanceStatus.OUT_OF_SERVICE;
 import static io.gossipdiscovery.model.InstanceStatus.UNKNOWN;
-import static io.gossipdiscovery.spi.TcpProbe.Result.ACCEPTED;
-import static io.gossipdiscovery.spi.TcpProbe.Result.NO_REPLY;
-import static io.gossipdiscovery.spi.TcpProbe.Result.REFUSED;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -18,6 +18,7 @@ import io.gossipdiscovery.bridge.internal.http.Refusal;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.MemberStatus;
@@ -398,7 +399,7 @@ class RegistryTest {
         a.registry.register(both);
         assertThat(a.held()).isEmpty();
 
-        await().until(() -> !a.node.diagnostics().endedInstances().isEmpty());
+        await().until(() -> !NodeAccess.inspect(a.node).endedInstances().isEmpty());
         a.registry.cancel(KEY);
         a.registry.register(both);
         assertThat(a.held()).as("at a bridge that has no lease for it").isEmpty();

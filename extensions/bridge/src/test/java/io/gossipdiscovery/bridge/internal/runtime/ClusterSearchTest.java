@@ -5,11 +5,11 @@ import static io.gossipdiscovery.bridge.internal.registry.Nodes.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.config.GossipConfig;
-import io.gossipdiscovery.config.SecurityMode;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.config.SecurityMode;
+import io.gossipdiscovery.internal.shared.node.MemoryNetwork;
+import io.gossipdiscovery.internal.shared.node.SeedLists;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.spi.node.MemoryNetwork;
-import io.gossipdiscovery.spi.node.SeedLists;
 
 import org.junit.jupiter.api.Test;
 
@@ -36,8 +36,8 @@ class ClusterSearchTest {
     }
 
     private GossipDiscovery start(int number, Integer... seeds) {
-        GossipConfig config =
-                GossipConfig.local()
+        NodeConfig config =
+                NodeConfig.local()
                         .bind("10.0.0." + number, 7946)
                         .security(it -> it.withMode(SecurityMode.NONE))
                         .seeds(

@@ -1,13 +1,14 @@
 package io.gossipdiscovery.bridge.internal.runtime;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.bridge.Api;
-import io.gossipdiscovery.bridge.BridgeConfig;
+import io.gossipdiscovery.bridge.internal.config.Api;
+import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
 import io.gossipdiscovery.bridge.internal.http.AccessCheck;
 import io.gossipdiscovery.bridge.internal.http.Connections;
 import io.gossipdiscovery.bridge.internal.http.Handler;
 import io.gossipdiscovery.bridge.internal.http.HttpConnection;
-import io.gossipdiscovery.config.GossipConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Subscription;
@@ -33,8 +34,8 @@ public final class ServedNode implements AutoCloseable {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     public final GossipDiscovery node =
-            GossipDiscovery.start(
-                    GossipConfig.local().cluster("test-" + UUID.randomUUID()).bind("127.0.0.1", 0));
+            NodeAccess.start(
+                    NodeConfig.local().cluster("test-" + UUID.randomUUID()).bind("127.0.0.1", 0));
     public final AtomicBoolean isReady = new AtomicBoolean(true);
 
     @SuppressWarnings("deprecation") // Netty 4.1 lacks the replacement

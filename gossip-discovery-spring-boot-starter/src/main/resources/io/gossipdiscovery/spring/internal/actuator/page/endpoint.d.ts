@@ -18,7 +18,7 @@ export type CallStatus =
     | 'DRAINING'
     | 'OUT_OF_SERVICE'
     | 'UNKNOWN'
-    | 'AVOIDED'
+    | 'OUTLIER'
     | 'EJECTED'
     | 'FLAPPING'
     | 'SUSPECT'
@@ -131,7 +131,7 @@ export type ExplanationKind =
     | 'REFUTED'
     | 'RESTARTED';
 
-export interface FailOverDescriptor {
+export interface FailoverDescriptor {
     text: string;
     here: number;
     needed: number;
@@ -179,7 +179,7 @@ export type HistoryEntryKind =
     | 'FLAPPING'
     | 'STATUS'
     | 'EJECTED'
-    | 'AVOIDED'
+    | 'OUTLIER'
     | 'PUBLISHED'
     | 'DISAGREED'
     | 'AGREED'
@@ -194,7 +194,7 @@ export interface HolderDescriptor {
 
 export interface ImportDescriptor {
     name: string;
-    failOver: boolean;
+    failover: boolean;
     ingress: boolean;
     instances: number;
     leftOut: Record<string, number>;
@@ -288,10 +288,10 @@ export type Reason =
     | 'SUSPECT'
     | 'DRAINING'
     | 'FAILING'
-    | 'LOST'
-    | 'SUSPENDED'
+    | 'DEAD'
+    | 'UNREACHABLE'
     | 'EJECTED'
-    | 'SITE_SILENT'
+    | 'SITE_DISCONNECTED'
     | 'SITE_DRAINED'
     | 'STANDBY';
 
@@ -340,7 +340,7 @@ export interface ServiceDescriptor {
     calls: FiguresDescriptor[];
     ended: EndDescriptor[];
     similar: string[];
-    failOver?: FailOverDescriptor;
+    failover?: FailoverDescriptor;
     remote?: InstanceDescriptor[];
 }
 
@@ -383,13 +383,13 @@ export interface SitesDescriptor {
     home: string;
     homeWeight: number;
     others: SiteDescriptor[];
-    failOvers: Record<string, FailOverDescriptor>;
+    failovers: Record<string, FailoverDescriptor>;
 }
 
 export type State =
     | 'LINKED'
     | 'CONNECTING'
-    | 'SILENT'
+    | 'DISCONNECTED'
     | 'EXPORT_ONLY';
 
 export interface StateDescriptor {

@@ -52,7 +52,7 @@ export interface Cluster {
     home?: string; // the name of this site, if it has links
     homeWeight: number; // below 100 if this site is drained
     sites: json.SiteDescriptor[]; // the other ones
-    failOvers: Map<string, json.FailOverDescriptor>; // by service
+    failovers: Map<string, json.FailoverDescriptor>; // by service
     zones: string[];
     isOnOneMachine: boolean;
     events: ClusterEvent[];

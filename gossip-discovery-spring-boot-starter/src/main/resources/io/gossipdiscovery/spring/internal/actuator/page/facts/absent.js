@@ -1,6 +1,6 @@
 /* Words for the services without a running instance. */
 
-import { failOverState } from './sites.js';
+import { failoverState } from './sites.js';
 import { clock, listOf } from './text.js';
 
 /** @import { AbsentService, Cluster } from '../types.js' */
@@ -10,9 +10,9 @@ import { clock, listOf } from './text.js';
  *
  * @param {AbsentService} service
  */
-export function absentState({ state, since, failOver }) {
-    if (failOver) {
-        return failOverState(failOver);
+export function absentState({ state, since, failover }) {
+    if (failover) {
+        return failoverState(failover);
     }
     if (state === 'OTHER_REGISTRY') {
         return { shape: 'elsewhere', text: 'In another registry' };

@@ -1,7 +1,7 @@
 /* Describes who is affected by the state of an instance, and where to look. *Stars* mark bold text. */
 
 import { callable, hostOf } from './cluster.js';
-import { failOverState } from './sites.js';
+import { failoverState } from './sites.js';
 import { clockWithSeconds, countOf, listOf, numberWord } from './text.js';
 
 /** @import { CallDescriptor, SelfDescriptor } from '../endpoint.js' */
@@ -16,7 +16,7 @@ export function whoIsAffected(it, cluster, calls) {
     if (!it.service) {
         return 'It has no service, so nobody calls it.';
     }
-    if (it.state === 'AVOIDED') {
+    if (it.state === 'OUTLIER') {
         return `This application prefers the other instances of ${it.service}, but still sends some calls to this one.`;
     }
     const all = cluster.instances.filter(other => other.service === it.service);
@@ -28,9 +28,9 @@ export function whoIsAffected(it, cluster, calls) {
             ? `Nobody: all ${countOf(left, 'instance')} of ${it.service}${where} can be called.`
             : `${it.service} has ${left ? `${left} of ${nearby.length} instances` : 'no instance'} left${where}.`,
     ];
-    const failOver = cluster.failOvers.get(it.service);
-    if (failOver) {
-        texts.splice(0, 1, `${it.service} has too few instances. ${failOverState(failOver).text}.`);
+    const failover = cluster.failovers.get(it.service);
+    if (failover) {
+        texts.splice(0, 1, `${it.service} has too few instances. ${failoverState(failover).text}.`);
     } else if (left === 0) {
         const elsewhere = callable(all).length;
         texts.push(elsewhere ? `Calls go to ${elsewhere} in other zones.` : 'Calls to it fail.');
@@ -89,7 +89,7 @@ function likelyCause(it, cluster) {
             return 'It stops as planned.';
         case 'OUT_OF_SERVICE':
             return `Somebody set this status. Cancel it with ${endpoint('serviceregistry')}.`;
-        case 'AVOIDED':
+        case 'OUTLIER':
             return it.calls?.state === 'SLOW'
                 ? `*Threads, CPU and garbage collection of ${it.label}*, and what it waits for. The member itself replies.`
                 : `*The log of ${it.label}*, and its health: ${endpoint('health')}.`;

@@ -51,7 +51,7 @@ export function readCluster(report) {
         home: report.sites?.home,
         homeWeight: report.sites?.homeWeight ?? 100,
         sites: report.sites?.others ?? [],
-        failOvers: readFailOvers(report),
+        failovers: readFailovers(report),
         zones: [...new Set(instances.map(it => it.zone))].sort(),
         isOnOneMachine: members.every(member => /^(127\.|\[::1\])/.test(member.address)),
         events: report.events.map(event => ({ ...event, at: Date.parse(event.at) })),
@@ -59,13 +59,13 @@ export function readCluster(report) {
 }
 
 /**
- * Returns the fail-overs by the names in `report.services`. Another site may write a name in another case.
+ * Returns the failovers by the names in `report.services`. Another site may write a name in another case.
  *
  * @param {Report} report
  */
-function readFailOvers({ sites, services }) {
+function readFailovers({ sites, services }) {
     const names = new Map(Object.keys(services).map(name => [name.toLowerCase(), name]));
-    return new Map(Object.entries(sites?.failOvers ?? {}).map(([name, it]) => [names.get(name.toLowerCase()) ?? name, it]));
+    return new Map(Object.entries(sites?.failovers ?? {}).map(([name, it]) => [names.get(name.toLowerCase()) ?? name, it]));
 }
 
 /**

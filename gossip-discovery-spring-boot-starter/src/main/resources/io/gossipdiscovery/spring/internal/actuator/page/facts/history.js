@@ -39,7 +39,7 @@ const EVENT_SHAPES = {
     RETURNED: 'up',
     FLAPPING: 'flapping',
     EJECTED: 'ejected',
-    AVOIDED: 'avoided',
+    OUTLIER: 'avoided',
     PUBLISHED: 'up',
     DISAGREED: 'differs',
     AGREED: 'up',
@@ -184,7 +184,7 @@ export function eventText(event, cluster) {
             return statusText(event.state);
         case 'EJECTED':
             return `${event.reason === 'REFUSED' ? 'refused' : 'failed'} calls from this application`;
-        case 'AVOIDED':
+        case 'OUTLIER':
             return `got fewer calls from this application: ${event.reason}`;
         case 'PUBLISHED':
             return `published the event ${event.published}`;

@@ -68,7 +68,7 @@ function findRollout(service, instances, events) {
 
 /** @param {Instance} instance */
 function readyTime(instance) {
-    return instance.state === 'AVOIDED' ? instance.started : (instance.since ?? instance.started);
+    return instance.state === 'OUTLIER' ? instance.started : (instance.since ?? instance.started);
 }
 
 /**

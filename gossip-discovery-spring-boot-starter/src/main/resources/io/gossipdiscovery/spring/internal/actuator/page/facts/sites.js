@@ -2,7 +2,7 @@
 
 import { capitalize, countOf, duration, exactDuration, listOf, SECOND } from './text.js';
 
-/** @import { FailOverDescriptor, ImportDescriptor, SiteDescriptor } from '../endpoint.js' */
+/** @import { FailoverDescriptor, ImportDescriptor, SiteDescriptor } from '../endpoint.js' */
 /** @import { Cluster } from '../types.js' */
 
 /** @type {Record<SiteDescriptor['state'], { label: string, shape: string, works?: boolean }>} */
@@ -10,7 +10,7 @@ export const SITE_STATES = {
     LINKED: { label: 'linked', shape: 'up', works: true },
     EXPORT_ONLY: { label: 'export only', shape: 'elsewhere', works: true },
     CONNECTING: { label: 'connecting', shape: 'starting' },
-    SILENT: { label: 'silent', shape: 'suspect' },
+    DISCONNECTED: { label: 'silent', shape: 'suspect' },
 };
 
 /**
@@ -20,9 +20,9 @@ export const SITE_STATES = {
  */
 const REASONS = {
     STANDBY: 'on standby',
-    SITE_SILENT: 'kept as a last resort, because the site is silent',
+    SITE_DISCONNECTED: 'kept as a last resort, because the site is silent',
     SITE_DRAINED: 'kept as a last resort, because the site is drained',
-    SUSPENDED: 'not called, because a check could not connect',
+    UNREACHABLE: 'not called, because a check could not connect',
     EJECTED: 'ejected by this application',
     FAILING: 'not called, because most calls have failed',
     FILTERED: 'excluded by an InstanceFilter',
@@ -34,9 +34,9 @@ const REASONS = {
 /**
  * Returns the shape and the words for a service whose calls leave this site.
  *
- * @param {FailOverDescriptor} failOver
+ * @param {FailoverDescriptor} failover
  */
-export function failOverState({ text, lastResort }) {
+export function failoverState({ text, lastResort }) {
     return { shape: lastResort ? 'absent' : 'elsewhere', text: capitalize(text) + (lastResort ? ' as a last resort' : '') };
 }
 
@@ -85,22 +85,22 @@ export function warningsOf({ problems, workingLinks }) {
 }
 
 /**
- * Returns a text such as "6 instances for fail-over: 4 in use, 2 on standby."
+ * Returns a text such as "6 instances for failover: 4 in use, 2 on standby."
  *
  * @param {ImportDescriptor} imports
  * @param {SiteDescriptor} site
  */
-export function importText({ failOver, ingress, instances, leftOut }, site) {
+export function importText({ failover, ingress, instances, leftOut }, site) {
     const called = Object.values(leftOut).reduce((rest, count) => rest - count, instances);
     const how = site.state === 'LINKED' ? '' : ' as a last resort';
     /** @param {number} count */
     const number = count => (count === instances && count > 1 ? 'all' : count.toLocaleString('en'));
     const parts = [
-        ...(called && (failOver || how || called < instances) ? [`${number(called)} in use${how}`] : []),
+        ...(called && (failover || how || called < instances) ? [`${number(called)} in use${how}`] : []),
         ...Object.entries(leftOut).map(([reason, count]) => `${number(count)} ${REASONS[reason] ?? 'not called'}`),
     ];
     const more = ingress && instances >= 16 ? ' or more' : ''; // an ingress rounds large numbers down
-    const what = `${countOf(instances, 'instance')}${more}${ingress ? ' behind an ingress' : ''}${failOver ? ' for fail-over' : ''}`;
+    const what = `${countOf(instances, 'instance')}${more}${ingress ? ' behind an ingress' : ''}${failover ? ' for failover' : ''}`;
     return parts.length ? `${what}: ${parts.join(', ')}.` : `${what}.`;
 }
 

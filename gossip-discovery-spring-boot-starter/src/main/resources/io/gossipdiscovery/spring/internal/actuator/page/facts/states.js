@@ -18,7 +18,7 @@ export const STATES = {
     DRAINING: { label: 'draining', shape: 'draining', isPlanned: true },
     OUT_OF_SERVICE: { label: 'out of service', shape: 'out-of-service', isPlanned: true },
     UNKNOWN: { label: 'unknown status', shape: 'out-of-service', isPlanned: true },
-    AVOIDED: { label: 'avoided', shape: 'avoided', isUp: true },
+    OUTLIER: { label: 'avoided', shape: 'avoided', isUp: true },
     EJECTED: { label: 'ejected', shape: 'ejected' },
     FLAPPING: { label: 'flapping', shape: 'flapping' },
     SUSPECT: { label: 'suspect', shape: 'suspect', isNotReplying: true },
@@ -89,9 +89,9 @@ export function reasonText(instances, now) {
             return 'Most calls from this application have failed. It tries again now and then.';
         case 'EJECTED':
             return ejectionText(instances);
-        case 'LOST':
+        case 'DEAD':
             return `${deathText(instances, now)} Kept as a last resort while its port accepts connections.`;
-        case 'SUSPENDED':
+        case 'UNREACHABLE':
             return `${stateReasonText(instances, now)} A check could not connect to the port.`;
         default:
             return stateReasonText(instances, now);

@@ -15,7 +15,7 @@ const WHO = 'by this application';
 
 /** @param {View} view */
 export function drawCalledLess({ instances }) {
-    const all = instances.filter(it => it.state === 'AVOIDED');
+    const all = instances.filter(it => it.state === 'OUTLIER');
     const lines = all.length > MAX_LINES ? [lineOfAll(all)] : all.map(lineOf);
     return drawCauses('called-less', 'Called less, and why', lines);
 }
@@ -50,7 +50,7 @@ export function avoidedSentence({ instances }, avoided) {
     }
     const [{ name, label, service, calls }] = avoided;
     const time = clock(Math.min(...avoided.flatMap(it => it.since ?? [])));
-    const others = callable(instances).filter(it => it.service === service && it.state !== 'AVOIDED').length;
+    const others = callable(instances).filter(it => it.service === service && it.state !== 'OUTLIER').length;
     const link = html`<button class="link" data-show=${name}>${label}</button>`;
     return {
         fact:

@@ -17,8 +17,8 @@ export function drawCounts({ cluster, report, instances, absent, query, layout }
     const isFirstDay = cluster.isOnOneMachine && layout === 'few';
     const note = isFirstDay ? 'on this machine' : agreementText(cluster, report);
     const older = instances.filter(it => shapeOf(it) === 'up-older').length;
-    const empty = absent.filter(it => it.state !== 'OTHER_REGISTRY' && !it.failOver).length;
-    const leaving = query ? 0 : cluster.failOvers.size;
+    const empty = absent.filter(it => it.state !== 'OTHER_REGISTRY' && !it.failover).length;
+    const leaving = query ? 0 : cluster.failovers.size;
     return html`
         <p class="counts">
             ${counts.map(([state, { length }]) => html`

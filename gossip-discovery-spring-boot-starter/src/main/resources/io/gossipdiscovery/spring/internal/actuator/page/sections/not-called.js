@@ -53,7 +53,7 @@ export function drawCauses(id, title, lines) {
  */
 function listAbsent({ absent, cluster }) {
     const all = absent
-        .filter(it => it.state !== 'OTHER_REGISTRY' && !it.failOver)
+        .filter(it => it.state !== 'OTHER_REGISTRY' && !it.failover)
         .filter(it => !it.instances.some(dead => it.ended[0]?.node === dead.node))
         .sort((a, b) => Number(a.state === 'UNKNOWN') - Number(b.state === 'UNKNOWN'));
     const lines = all

@@ -7,7 +7,7 @@ import { clock, clockWithSeconds, countOf, duration, listOf, SECOND } from '../f
 import { html } from '../lib/draw.js';
 import { avoidedSentence } from './called-less.js';
 import { problemSentence } from './problems.js';
-import { failOverSentence, foundSitesSentence } from './sites.js';
+import { failoverSentence, foundSitesSentence } from './sites.js';
 
 /** @import { Cluster, Instance, Row, Sentence, View } from '../types.js' */
 
@@ -95,17 +95,17 @@ function findTrouble(view) {
     const notReplying = instances.filter(
         it => STATES[it.state].isNotReplying && it.since && now - it.since >= LONG_NO_REPLY,
     );
-    const avoided = instances.filter(it => it.state === 'AVOIDED' );
+    const avoided = instances.filter(it => it.state === 'OUTLIER' );
     const isLatest = avoided.some(it => [...dead, ...notReplying].every(lost => (lost.since ?? 0) < (it.since ?? 0)));
     const oldNews = new Set(view.absent.map(it => it.name).filter(name => isOldNews(view, name)));
-    const present = instances.filter(it => !cluster.failOvers.has(it.service) && !oldNews.has(it.service));
+    const present = instances.filter(it => !cluster.failovers.has(it.service) && !oldNews.has(it.service));
     // A bridge may be open for months, so that must not hide what has just happened.
     const problem = problemSentence(view.problems.find(it => it.kind !== 'BRIDGE_OPEN'));
     return (
         failingCalls(view) ??
-        (problem && (failOverSentence(view) ?? problem)) ??
+        (problem && (failoverSentence(view) ?? problem)) ??
         alarm(lostServices(view, name => !oldNews.has(name)) ?? lostHalf(present, now)) ??
-        failOverSentence(view) ??
+        failoverSentence(view) ??
         startingServices(view) ??
         avoidedSentence(cluster, isLatest ? avoided : []) ??
         lostInstances(cluster, dead, ['died at', 'were lost, the last at'], Math.max) ??
@@ -167,7 +167,7 @@ function withoutCalls({ cluster, instances, absent }) {
     const states = new Map(cluster.absent.map(it => [it.name, it.state]));
     const shown = new Set([...instances.map(it => it.service), ...absent.map(it => it.name)]);
     return cluster.services
-        .filter(name => !cluster.failOvers.has(name))
+        .filter(name => !cluster.failovers.has(name))
         .filter(name => shown.has(name) && (states.has(name) ? states.get(name) === 'NO_INSTANCE' : all.has(name)))
         .map(name => /** @type {Row} */ ([name, all.get(name) ?? []]))
         .filter(([, list]) => !callable(list).length);
@@ -380,7 +380,7 @@ function searchResult(view) {
     const outage =
         failingCalls(view) ??
         alarm(lostServices(view) ?? unknownServices(view)) ??
-        failOverSentence(view) ??
+        failoverSentence(view) ??
         problemSentence(view.problems[0]);
     if (outage) {
         return outage;

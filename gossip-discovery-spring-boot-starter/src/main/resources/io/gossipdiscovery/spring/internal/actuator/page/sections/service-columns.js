@@ -2,7 +2,7 @@
 
 import { absentState } from '../facts/absent.js';
 import { callsText } from '../facts/calls.js';
-import { failOverState } from '../facts/sites.js';
+import { failoverState } from '../facts/sites.js';
 import { holderText, shapeOf, stateText } from '../facts/states.js';
 import { duration } from '../facts/text.js';
 import { drawShape, html } from '../lib/draw.js';
@@ -34,13 +34,13 @@ function drawColumn(view, service, all) {
     const isOneVersion = all.every(it => it.version === all[0].version);
     const note = view.query ? isOneVersion && all[0]?.version : isOwn && 'this application';
     const absent = view.absent.find(it => it.name === service && !all.length);
-    const failOver = view.cluster.failOvers.get(service);
+    const failover = view.cluster.failovers.get(service);
     return html`
         <div key=${service}>
             <h3 class="service">${service || 'no service'} <small>${note}</small></h3>
             <ul class="large-tiles">
                 ${inPlaces(service, all, view.isPointerOverTiles).map(it => it && drawLargeTile(view, it))}
-                ${absent ? drawAbsent(absent) : failOver && drawSign(failOverState(failOver))}
+                ${absent ? drawAbsent(absent) : failover && drawSign(failoverState(failover))}
                 ${isOwn && all.length === 1 && canTry(view) && html`
                     <li><span class="expected"></span><span class="soft">Your second instance appears here</span></li>`}
             </ul>

@@ -1,13 +1,13 @@
 /* More than 12 instances: a row for each service, a column for each zone, a tile for each instance. */
 
 import { absentState } from '../facts/absent.js';
-import { failOverState } from '../facts/sites.js';
+import { failoverState } from '../facts/sites.js';
 import { shapeOf, STATES } from '../facts/states.js';
 import { countOf } from '../facts/text.js';
 import { drawShape, html, memoize } from '../lib/draw.js';
 import { inPlaces, tileName } from './tiles.js';
 
-/** @import { FailOverDescriptor } from '../endpoint.js' */
+/** @import { FailoverDescriptor } from '../endpoint.js' */
 /** @import { AbsentService, Cluster, Instance, Layout, Row } from '../types.js' */
 
 /** With more services than this, those without trouble or rollout are behind a button. */
@@ -52,7 +52,7 @@ export const drawServiceTable = memoize((rows, cluster, layout, shown, keepGaps,
                             ${all.length
                                 ? zones.map(zone => drawCell(service, zone, inZone(all, zone), shown, keepGaps))
                                 : drawAbsent(cluster.absent.find(it => it.name === service))}
-                            ${all.length > 0 && drawFailOver(cluster.failOvers.get(service))}
+                            ${all.length > 0 && drawFailover(cluster.failovers.get(service))}
                         </tr>`)}
                 </tbody>
             </table>
@@ -69,10 +69,10 @@ export const drawServiceTable = memoize((rows, cluster, layout, shown, keepGaps,
  * @param {Row[]} rows
  * @param {Cluster} cluster
  */
-function mostInteresting(rows, { failOvers }) {
+function mostInteresting(rows, { failovers }) {
     /** @param {Row} row */
     const isInteresting = ([service, all]) =>
-        !all.length || failOvers.has(service) || all.some(it => it.state !== 'UP' || !it.isLatest);
+        !all.length || failovers.has(service) || all.some(it => it.state !== 'UP' || !it.isLatest);
     const interesting = rows.filter(isInteresting);
     const others = rows.filter(row => !isInteresting(row));
     return [...interesting, ...others.slice(0, Math.max(0, MAX_ROWS - interesting.length))];
@@ -123,9 +123,9 @@ function drawAbsent(service) {
     return service && drawWords(absentState(service));
 }
 
-/** @param {FailOverDescriptor | undefined} failOver */
-function drawFailOver(failOver) {
-    return failOver && drawWords(failOverState(failOver));
+/** @param {FailoverDescriptor | undefined} failover */
+function drawFailover(failover) {
+    return failover && drawWords(failoverState(failover));
 }
 
 /** @param {{ shape: string, text: string }} state */

@@ -1,6 +1,6 @@
 /* The section "Sites", and the sentences about other sites. Imports have no tiles, because they do not run here. */
 
-import { drainText, failOverState, importText, linksText, SITE_STATES, siteStateText, warningsOf } from '../facts/sites.js';
+import { drainText, failoverState, importText, linksText, SITE_STATES, siteStateText, warningsOf } from '../facts/sites.js';
 import { countOf, listOf } from '../facts/text.js';
 import { drawShape, html } from '../lib/draw.js';
 
@@ -64,11 +64,11 @@ function drawDrain(subject, weight) {
  *
  * @param {ImportDescriptor} imports
  */
-function urgency({ failOver, instances, leftOut }) {
+function urgency({ failover, instances, leftOut }) {
     if (Object.keys(leftOut).some(reason => reason !== 'STANDBY')) {
         return 0;
     }
-    return failOver && leftOut.STANDBY !== instances ? 1 : 2;
+    return failover && leftOut.STANDBY !== instances ? 1 : 2;
 }
 
 /**
@@ -77,13 +77,13 @@ function urgency({ failOver, instances, leftOut }) {
  * @param {View} view
  * @returns {Sentence | undefined}
  */
-export function failOverSentence({ cluster, instances, absent }) {
+export function failoverSentence({ cluster, instances, absent }) {
     const shown = new Set([...instances.map(it => it.service), ...absent.map(it => it.name)]);
-    const all = [...cluster.failOvers].filter(([service]) => shown.has(service));
+    const all = [...cluster.failovers].filter(([service]) => shown.has(service));
     if (!all.length) {
         return undefined;
     }
-    const [[service, failOver]] = all;
+    const [[service, failover]] = all;
     const sites = listOf([...new Set(all.flatMap(([, it]) => Object.keys(it.shares)))]);
     const isAlarm = all.some(([, it]) => it.lastResort);
     if (all.length > 1) {
@@ -96,8 +96,8 @@ export function failOverSentence({ cluster, instances, absent }) {
     }
     const link = html`<button class="link" data-query=${service}>${service}</button>`;
     return {
-        fact: html`${link} ${failOver.here ? 'spills' : 'fails'} over to ${sites}.`,
-        effect: `${failOverState(failOver).text}.`,
+        fact: html`${link} ${failover.here ? 'spills' : 'fails'} over to ${sites}.`,
+        effect: `${failoverState(failover).text}.`,
         isAlarm,
     };
 }

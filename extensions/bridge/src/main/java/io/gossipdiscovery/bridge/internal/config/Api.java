@@ -1,0 +1,25 @@
+package io.gossipdiscovery.bridge.internal.config;
+
+import io.gossipdiscovery.bridge.internal.Bridge;
+
+import java.util.Locale;
+
+/** A protocol that a {@link Bridge} serves on a port of its own. */
+public enum Api {
+    /** Eureka's API, to register and to read. Its usual port is 8761. */
+    EUREKA,
+    /** The part of Consul's API that reads services. Its usual port is 8500. */
+    CONSUL,
+    /** DNS by UDP and TCP, with Consul's names. Its usual port is 8600. */
+    DNS,
+    /**
+     * Only {@code /prometheus}, the targets for {@code http_sd}. The other HTTP ports have it too.
+     */
+    PROMETHEUS;
+
+    /** Returns the name in lower case, as in the settings. */
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,211 @@
+package io.gossipdiscovery.bridge.internal.config;
+
+import io.gossipdiscovery.bridge.internal.Bridge;
+import io.gossipdiscovery.bridge.internal.runtime.ServerPorts;
+
+import org.jspecify.annotations.Nullable;
+
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/**
+ * The settings of a {@link Bridge}. Immutable: each {@code with} method returns a copy, or throws a
+ * {@link BridgeSettingException}.
+ */
+public final class BridgeConfig {
+    private static final Pattern LABEL = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
+
+    private final Values values;
+
+    /** The settings of a copy, which change only before it is made. */
+    private static final class Values implements Cloneable {
+        Map<Api, InetSocketAddress> ports = Map.of();
+        Set<Api> open = Set.of();
+        @Nullable Path tokenFile;
+        @Nullable Path certificate;
+        @Nullable Path privateKey;
+        List<URI> copyFrom = List.of();
+        List<String> noProbe = List.of();
+        @Nullable String datacenter;
+        String domain = "consul";
+
+        Values copy() {
+            try {
+                return (Values) clone();
+            } catch (CloneNotSupportedException e) {
+                throw new AssertionError(e);
+            }
+        }
+    }
+
+    private BridgeConfig(Values values) {
+        this.values = values;
+    }
+
+    /** Returns the settings of a bridge whose ports are all off. */
+    public static BridgeConfig create() {
+        return new BridgeConfig(new Values());
+    }
+
+    private BridgeConfig with(Consumer<Values> change) {
+        Values copy = values.copy();
+        change.accept(copy);
+        return new BridgeConfig(copy);
+    }
+
+    /**
+     * Serves an API. Beyond loopback, this needs {@link #withTokenFile} or {@link #withOpen}.
+     *
+     * @param address {@code PORT} for loopback, or {@code HOST:PORT}. Port 0 takes a free one
+     */
+    public BridgeConfig withPort(Api api, String address) {
+        Map<Api, InetSocketAddress> ports = new EnumMap<>(Api.class);
+        ports.putAll(values.ports);
+        ports.put(api, ServerPorts.parse(api.toString(), address, 8761));
+        return with(it -> it.ports = Collections.unmodifiableMap(ports));
+    }
+
+    /**
+     * Lets everybody who can reach these ports use them without a token. The bridge logs a warning
+     * for each. Gossip stays encrypted.
+     */
+    public BridgeConfig withOpen(Collection<Api> apis) {
+        return with(it -> it.open = Set.copyOf(apis));
+    }
+
+    /**
+     * Asks for a token on each HTTP port that is not {@linkplain #withOpen open}. The bridge reads
+     * the file again when it changes.
+     *
+     * @param file has a line {@code TOKEN read} or {@code TOKEN register orders,stock-*} for each
+     *     token. A token that may register may also read
+     */
+    public BridgeConfig withTokenFile(Path file) {
+        return with(it -> it.tokenFile = file);
+    }
+
+    /**
+     * Serves HTTPS in place of HTTP on all ports. The bridge reads the files again when they
+     * change.
+     *
+     * @param certificate a PEM file with the chain of certificates
+     * @param privateKey a PEM file with the key in PKCS #8, without a password
+     */
+    public BridgeConfig withTls(Path certificate, Path privateKey) {
+        return with(
+                it -> {
+                    it.certificate = certificate;
+                    it.privateKey = privateKey;
+                });
+    }
+
+    /**
+     * Copies the instances of an old Eureka server every 5 s, for as long as it answers.
+     *
+     * @param servers URLs such as {@code http://user:password@eureka:8761/eureka}. The first one
+     *     that answers is used
+     */
+    public BridgeConfig withCopyFrom(List<URI> servers) {
+        for (URI server : servers) {
+            if (server.getHost() == null || !String.valueOf(server.getScheme()).matches("https?")) {
+                throw new BridgeSettingException(
+                        "{copy-from} is no HTTP URL. Write one such as http://eureka:8761/eureka.");
+            }
+        }
+        return with(it -> it.copyFrom = List.copyOf(servers));
+    }
+
+    /**
+     * Does not connect to the ports of these services to see whether they run.
+     *
+     * @param services names, in which {@code *} stands for any text
+     */
+    public BridgeConfig withNoProbe(List<String> services) {
+        return with(it -> it.noProbe = List.copyOf(services));
+    }
+
+    /**
+     * Sets the name of this cluster in Consul's API and in DNS. The default is the name of its
+     * site, or else {@code dc1}. Clients may always ask for the name of the site.
+     */
+    public BridgeConfig withDatacenter(String name) {
+        String lower = name.toLowerCase(Locale.ROOT);
+        if (!LABEL.matcher(lower).matches()) {
+            throw new BridgeSettingException(
+                    "{datacenter} is '" + name + "'. Use up to 63 letters, digits and hyphens.");
+        }
+        return with(it -> it.datacenter = lower);
+    }
+
+    /** Sets the end of the names in DNS. The default is {@code consul}. */
+    public BridgeConfig withDomain(String name) {
+        String lower = name.toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
+        if (lower.length() > 100
+                || !List.of(lower.split("\\.", -1)).stream().allMatch(LABEL.asMatchPredicate())) {
+            throw new BridgeSettingException(
+                    "{domain} is '" + name + "'. Use up to 100 letters, digits, hyphens and dots.");
+        }
+        return with(it -> it.domain = lower);
+    }
+
+    /** Returns the address of each API that is on. */
+    public Map<Api, InetSocketAddress> ports() {
+        return values.ports;
+    }
+
+    /** Returns the APIs that need no token. */
+    public Set<Api> open() {
+        return values.open;
+    }
+
+    /** Returns the file with the tokens. */
+    public Optional<Path> tokenFile() {
+        return Optional.ofNullable(values.tokenFile);
+    }
+
+    /** Returns the file with the certificates for HTTPS. */
+    public Optional<Path> certificate() {
+        return Optional.ofNullable(values.certificate);
+    }
+
+    /** Returns the file with the private key for HTTPS. */
+    public Optional<Path> privateKey() {
+        return Optional.ofNullable(values.privateKey);
+    }
+
+    /** Returns the Eureka servers of which one is copied. */
+    public List<URI> copyFrom() {
+        return values.copyFrom;
+    }
+
+    /** Returns the patterns of the services whose ports the bridge does not probe. */
+    public List<String> noProbe() {
+        return values.noProbe;
+    }
+
+    /** Returns the name that {@link #withDatacenter} has set in lower case, or else {@code dc1}. */
+    public String datacenter() {
+        return values.datacenter == null ? "dc1" : values.datacenter;
+    }
+
+    /** Returns whether {@link #withDatacenter} has set a name. */
+    public boolean hasDatacenter() {
+        return values.datacenter != null;
+    }
+
+    /** Returns the end of the names in DNS, in lower case and without a last dot. */
+    public String domain() {
+        return values.domain;
+    }
+}

@@ -1,0 +1,40 @@
+package io.gossipdiscovery.bridge.internal.config;
+
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** A bridge or a link cannot start with its settings. The message names the setting and the fix. */
+public final class BridgeSettingException extends IllegalArgumentException {
+    private static final long serialVersionUID = 1L;
+
+    /** The word {@code service} in braces is no setting, but part of a site's address. */
+    private static final Pattern SETTING = Pattern.compile("\\{(?!service})([a-z-]+)}");
+
+    /** The message, with the name of each setting in braces. */
+    private final String template;
+
+    /**
+     * Creates the exception.
+     *
+     * @param template the message, with the name of each setting in braces: {@code {token-file}}
+     */
+    public BridgeSettingException(String template) {
+        super(format(template, name -> name));
+        this.template = template;
+    }
+
+    /**
+     * Returns the message with the names that the user knows.
+     *
+     * @param rename makes, for example, {@code --token-file} of {@code token-file}
+     */
+    public String getMessage(UnaryOperator<String> rename) {
+        return format(template, rename);
+    }
+
+    private static String format(String template, UnaryOperator<String> rename) {
+        return SETTING.matcher(template)
+                .replaceAll(it -> Matcher.quoteReplacement(rename.apply(it.group(1))));
+    }
+}

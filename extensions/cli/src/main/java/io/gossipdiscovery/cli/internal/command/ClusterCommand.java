@@ -1,0 +1,71 @@
+package io.gossipdiscovery.cli.internal.command;
+
+import io.gossipdiscovery.cli.internal.ClusterClient;
+import io.gossipdiscovery.diagnostics.Problem;
+import io.gossipdiscovery.internal.shared.SimilarNames;
+
+import picocli.CommandLine.ParentCommand;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.Callable;
+
+/** A command that asks the cluster something, prints the answer and ends. */
+abstract class ClusterCommand implements Callable<Integer> {
+    @ParentCommand
+    @SuppressWarnings("NullAway.Init") // set by picocli
+    Gossip gossip;
+
+    abstract Answer ask(ClusterClient cluster)
+            throws ClusterClient.NoAnswerException, InterruptedException;
+
+    @Override
+    public Integer call() throws ClusterClient.NoAnswerException, InterruptedException {
+        Answer answer = ask(gossip.cluster());
+        gossip.print(answer);
+        return answer.isYes() ? 0 : 1;
+    }
+
+    /**
+     * What a command found out.
+     *
+     * @param isYes whether the fact holds that the command checks
+     * @param data for JSON: maps, lists, texts and numbers
+     * @param text lines for people
+     */
+    record Answer(boolean isYes, Object data, List<String> text) {
+        /** Maximum number of names in a text. Further ones are only counted. */
+        private static final int MAX_NAMES = 5;
+
+        /** Returns this answer with a line for each problem. Any problem makes the answer no. */
+        Answer with(List<Problem> problems) {
+            List<String> lines = new ArrayList<>(text);
+            problems.forEach(it -> lines.add(it.text()));
+            return new Answer(isYes && problems.isEmpty(), data, lines);
+        }
+
+        /** Creates an answer that is the same for people and as JSON. */
+        static Answer of(List<String> lines) {
+            return new Answer(true, lines, lines);
+        }
+
+        /** Creates the answer "no" for an unknown name. It suggests similar names. */
+        static Answer unknown(String sentence, String name, Collection<String> known) {
+            return new Answer(false, List.of(), List.of(sentence + suggestion(name, known)));
+        }
+
+        /** Returns a sentence such as " Did you mean a or b?", or nothing if no name is similar. */
+        static String suggestion(String name, Collection<String> known) {
+            List<String> similar = SimilarNames.of(name, known);
+            return similar.isEmpty() ? "" : " Did you mean " + String.join(" or ", similar) + "?";
+        }
+
+        /** Returns names as text, such as "a, b, c, d, e and 7 others". */
+        static String names(Collection<String> names) {
+            String first = String.join(", ", names.stream().limit(MAX_NAMES).toList());
+            int others = names.size() - MAX_NAMES;
+            return others > 0 ? first + " and " + others + " others" : first;
+        }
+    }
+}

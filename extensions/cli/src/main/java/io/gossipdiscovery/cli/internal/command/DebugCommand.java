@@ -1,0 +1,110 @@
+package io.gossipdiscovery.cli.internal.command;
+
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.cli.internal.ClusterClient;
+import io.gossipdiscovery.cli.internal.ClusterView;
+import io.gossipdiscovery.cli.internal.RecentlyEnded;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.MemberStatus;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+@Command(
+        name = "debug",
+        description = {
+            "Writes all that the nodes know into one file, for a bug report.",
+            "It contains addresses and names, but no keys and no metadata of instances."
+        })
+final class DebugCommand extends ClusterCommand {
+    @Option(
+            names = "--file",
+            defaultValue = "gossip-debug.txt",
+            description = "File to write. Default: ${DEFAULT-VALUE}")
+    private Path file = Path.of("");
+
+    @Override
+    Answer ask(ClusterClient cluster) throws ClusterClient.NoAnswerException, InterruptedException {
+        Map<String, Object> data = new LinkedHashMap<>();
+        List<String> text = new ArrayList<>();
+        collect(cluster)
+                .forEach(
+                        (title, part) -> {
+                            data.put(title, part.data());
+                            text.add("== " + title);
+                            text.addAll(part.text());
+                            text.add("");
+                        });
+        try {
+            createForOwnerOnly();
+            Files.writeString(file, gossip.format(new Answer(true, data, text)));
+        } catch (IOException e) {
+            throw gossip.wrongUsage("Cannot write the file: " + e);
+        }
+        return Answer.of(List.of("Wrote " + file + ". Look through it before you publish it."));
+    }
+
+    private void createForOwnerOnly() throws IOException {
+        if (Files.notExists(file)
+                && file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            Files.createFile(
+                    file,
+                    PosixFilePermissions.asFileAttribute(
+                            PosixFilePermissions.fromString("rw-------")));
+        }
+    }
+
+    private static Map<String, Answer> collect(ClusterClient cluster)
+            throws ClusterClient.NoAnswerException, InterruptedException {
+        ClusterView view = cluster.view();
+        RecentlyEnded recentlyEnded = RecentlyEnded.of(cluster, view);
+        Map<String, Answer> parts = new LinkedHashMap<>();
+        parts.put("command line", Answer.of(about(cluster.config())));
+        parts.put("members known to " + view.node(), MembersCommand.list(view, recentlyEnded));
+        parts.put(
+                "services",
+                ServicesCommand.listAll(
+                        view.catalog(), recentlyEnded, recentlyEnded.services(view)));
+        Catalog catalog = view.catalog();
+        if (!catalog.sites().isEmpty()) {
+            parts.put("sites", SitesCommand.list(view, catalog.sites()));
+        }
+        cluster.ask(view.live(), (reader, node) -> new ClusterView(node, reader.members(node)))
+                .forEach((node, it) -> parts.put("diff " + node, DiffCommand.compare(view, it)));
+        parts.put("settings", SettingsCommand.compare(cluster, view));
+        parts.put("reach", ReachCommand.check(cluster, view));
+        for (Member member : view.members()) {
+            if (member.status() != MemberStatus.ALIVE) {
+                parts.put(
+                        "explain " + member.id().address(),
+                        ExplainCommand.explain(cluster, view, member));
+            }
+        }
+        cluster.ask(view.live(), (reader, node) -> reader.details(node, node))
+                .forEach(
+                        (node, report) ->
+                                report.ifPresent(
+                                        it -> parts.put("node " + node, Answer.of(it.history()))));
+        return parts;
+    }
+
+    private static List<String> about(NodeConfig config) {
+        return List.of(
+                "time: " + Instant.now(),
+                "version: " + new Gossip.Version().getVersion()[0],
+                "cluster: " + config.cluster(),
+                "seeds: " + config.seeds(),
+                "key: " + (config.security().hasKey() ? "set" : "none"));
+    }
+}

@@ -1,0 +1,187 @@
+package io.gossipdiscovery.cli.internal.command;
+
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.cli.internal.ClusterClient;
+import io.gossipdiscovery.cli.internal.ClusterView;
+import io.gossipdiscovery.cli.internal.RecentlyEnded;
+import io.gossipdiscovery.cli.internal.Table;
+import io.gossipdiscovery.internal.shared.SimilarNames;
+import io.gossipdiscovery.internal.shared.diagnostics.EndedInstance;
+import io.gossipdiscovery.internal.shared.diagnostics.MemberDetails;
+import io.gossipdiscovery.internal.shared.node.ClientView;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.MemberStatus;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+@Command(
+        name = "explain",
+        description = {
+            "Says why a service gets no calls, or what happened to a node or instance.",
+            "The answer is yes if all nodes would call the service, or see the node alive."
+        })
+final class ExplainCommand extends ClusterCommand {
+    @Parameters(
+            paramLabel = "NAME",
+            description = "A service, the id or address of an instance, or the address of a node")
+    private String subject = "";
+
+    @Override
+    Answer ask(ClusterClient cluster) throws ClusterClient.NoAnswerException, InterruptedException {
+        ClusterView view = cluster.view();
+        RecentlyEnded recentlyEnded = RecentlyEnded.of(cluster, view);
+        SortedSet<String> services = recentlyEnded.services(view);
+        if (services.contains(subject)) {
+            String service = services.tailSet(subject).first();
+            return new ServiceExplanation(cluster, view, recentlyEnded, service).answer();
+        }
+        if (!view.catalog().all(subject).isEmpty()) { // a name with the own site
+            return new ServiceExplanation(cluster, view, recentlyEnded, subject).answer();
+        }
+        Optional<Member> member = view.find(subject);
+        Optional<CatalogEntry> held = view.findHeld(subject);
+        if (held.isPresent() && member.filter(it -> it.status().isLive()).isEmpty()) {
+            return explain(view.catalog(), held.get());
+        }
+        // A member that has left no longer says what it ran.
+        Optional<EndedInstance> ended =
+                member.filter(it -> it.status() != MemberStatus.LEFT).isPresent()
+                        ? Optional.empty()
+                        : recentlyEnded.find(subject);
+        if (ended.isPresent()) {
+            return explain(cluster, view, ended.get());
+        }
+        if (member.isPresent()) {
+            return explain(cluster, view, member.get());
+        }
+        // Another site may use the same ids and addresses, so its instances come last.
+        Optional<CatalogEntry> imported = view.findImport(subject);
+        if (imported.isPresent()) {
+            return explain(view.catalog(), imported.get());
+        }
+        String sentence = "No service, instance or node is called " + subject + ".";
+        boolean isLikeService = !SimilarNames.of(subject, services).isEmpty();
+        return Answer.unknown(
+                sentence, subject, isLikeService ? services : ids(view, recentlyEnded));
+    }
+
+    private static Answer explain(Catalog catalog, CatalogEntry held) {
+        Instance instance = held.instance();
+        boolean isFailover = instance.remote().filter(Instance.Remote::isFailover).isPresent();
+        String name = isFailover ? instance.service() : instance.qualifiedService();
+        String called = ServicesCommand.called(ClusterView.route(catalog, name), held);
+        Table table = new Table("instance", "address", "status", "holder", "called");
+        table.add(
+                ClientView.of(name, instance).id(),
+                ClusterView.address(instance),
+                ClusterView.status(held),
+                held.node().address().toString(),
+                called);
+        List<String> text = new ArrayList<>(table.text());
+        text.add(
+                held.site()
+                        .map(site -> "It runs in the site " + site + ". See: sites")
+                        .orElse("It is no node. The log of its holder says more."));
+        return new Answer(called.startsWith("yes"), table.data(), text);
+    }
+
+    private static List<String> ids(ClusterView view, RecentlyEnded recentlyEnded) {
+        return Stream.concat(
+                        view.members().stream().flatMap(member -> member.instances().stream()),
+                        recentlyEnded.instances().stream().map(EndedInstance::instance))
+                .map(Instance::id)
+                .toList();
+    }
+
+    private static Answer explain(ClusterClient cluster, ClusterView view, EndedInstance ended)
+            throws InterruptedException {
+        Address address = ended.node().address();
+        List<String> text = new ArrayList<>();
+        text.add(
+                "%s (%s) %s".formatted(ended.instance().name(), address, RecentlyEnded.how(ended)));
+        view.find(address.toString())
+                .filter(it -> it.status().isLive() && it.id().address().equals(address))
+                .ifPresent(it -> text.add(it.name() + " has its address now"));
+        Map<Address, Optional<MemberDetails>> reports =
+                new TreeMap<>(reports(cluster, view, address));
+        reports.replaceAll((node, report) -> report.map(it -> RecentlyEnded.only(ended, it)));
+        Table table = new Table("node", "status", "history");
+        reports.forEach(
+                (node, it) -> table.add(node.toString(), RecentlyEnded.status(ended), history(it)));
+        text.addAll(longestHistory(reports).orElse(List.of()));
+        return new Answer(false, table.data(), text);
+    }
+
+    /** Asks all other nodes about the member at an address. */
+    private static Map<Address, Optional<MemberDetails>> reports(
+            ClusterClient cluster, ClusterView view, Address address) throws InterruptedException {
+        List<Address> others = view.live().stream().filter(it -> !it.equals(address)).toList();
+        return cluster.ask(others, (reader, node) -> reader.details(node, address));
+    }
+
+    static Answer explain(ClusterClient cluster, ClusterView view, Member member)
+            throws InterruptedException {
+        Address address = member.id().address();
+        long others = view.live().stream().filter(it -> !it.equals(address)).count();
+        Map<Address, Optional<MemberDetails>> reports = reports(cluster, view, address);
+        Table table = new Table("node", "status", "history");
+        SortedMap<String, List<String>> nodesByStatus = new TreeMap<>();
+        reports.forEach(
+                (node, report) -> {
+                    String status =
+                            report.map(it -> ClusterView.text(it.status())).orElse("unknown");
+                    table.add(node.toString(), status, history(report));
+                    nodesByStatus
+                            .computeIfAbsent(status, key -> new ArrayList<>())
+                            .add(node.toString());
+                });
+        List<String> text = new ArrayList<>();
+        nodesByStatus.forEach(
+                (status, nodes) ->
+                        text.add(
+                                "%s (%s) is %s for %s"
+                                        .formatted(
+                                                member.name(),
+                                                address,
+                                                status,
+                                                nodes.size() == others
+                                                        ? "all other nodes"
+                                                        : Answer.names(nodes))));
+        text.addAll(longestHistory(reports).orElse(List.of("No other node remembers a problem")));
+        return new Answer(Set.of("alive").containsAll(nodesByStatus.keySet()), table.data(), text);
+    }
+
+    /** Returns the longest history as text, with the node that it is from. */
+    private static Optional<List<String>> longestHistory(
+            Map<Address, Optional<MemberDetails>> reports) {
+        return reports.entrySet().stream()
+                .max(Comparator.comparing(it -> history(it.getValue()).size()))
+                .filter(it -> !history(it.getValue()).isEmpty())
+                .map(it -> describe(it.getKey(), history(it.getValue())));
+    }
+
+    private static List<String> describe(Address node, List<String> history) {
+        List<String> text = new ArrayList<>(List.of("What " + node + " saw:"));
+        history.forEach(line -> text.add("  " + line));
+        return text;
+    }
+
+    private static List<String> history(Optional<MemberDetails> report) {
+        return report.map(MemberDetails::history).orElse(List.of());
+    }
+}

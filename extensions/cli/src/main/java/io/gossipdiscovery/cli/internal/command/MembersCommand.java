@@ -1,0 +1,94 @@
+package io.gossipdiscovery.cli.internal.command;
+
+import io.gossipdiscovery.catalog.Site;
+import io.gossipdiscovery.cli.internal.ClusterClient;
+import io.gossipdiscovery.cli.internal.ClusterView;
+import io.gossipdiscovery.cli.internal.RecentlyEnded;
+import io.gossipdiscovery.cli.internal.Table;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.NodeMetadata;
+import io.gossipdiscovery.model.ProblemKind;
+
+import picocli.CommandLine.Command;
+
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+@Command(
+        name = "members",
+        description = {
+            "Lists all nodes, also those that died in the last hour.",
+            "The answer is no if a node announces a problem, such as a full or open bridge."
+        })
+final class MembersCommand extends ClusterCommand {
+    @Override
+    Answer ask(ClusterClient cluster) throws ClusterClient.NoAnswerException, InterruptedException {
+        ClusterView view = cluster.view();
+        return list(view, RecentlyEnded.of(cluster, view));
+    }
+
+    static Answer list(ClusterView view, RecentlyEnded recentlyEnded) {
+        Table table = new Table("node", "status", "instances", "zone", "started", "problems");
+        List<Site> sites = view.catalog().sites();
+        view.members().stream()
+                .sorted(Comparator.comparing(Member::id))
+                .forEach(
+                        member ->
+                                table.add(
+                                        member.id().address().toString(),
+                                        ClusterView.text(member.status()),
+                                        names(member, recentlyEnded, sites),
+                                        zone(member),
+                                        member.id()
+                                                .started()
+                                                .truncatedTo(ChronoUnit.SECONDS)
+                                                .toString(),
+                                        problems(member)));
+        return new Answer(true, table.data(), table.text())
+                .with(view.problems(ProblemKind::isAnnounced));
+    }
+
+    private static List<String> problems(Member member) {
+        return member.problems().stream()
+                .filter(it -> member.status().isLive())
+                .map(it -> ClusterView.text(it.kind()))
+                .toList();
+    }
+
+    /** A node removes its instances before it leaves, so their names come from the past. */
+    private static List<String> names(
+            Member member, RecentlyEnded recentlyEnded, List<Site> sites) {
+        boolean isNameless = !member.status().isLive() && member.instances().isEmpty();
+        List<Instance> instances =
+                isNameless ? recentlyEnded.ofNode(member.id()) : member.instances();
+        List<String> names = new ArrayList<>(instances.stream().map(Instance::name).toList());
+        List<String> linked =
+                sites.stream()
+                        .filter(
+                                it ->
+                                        it.links().stream()
+                                                .anyMatch(link -> link.node().equals(member.id())))
+                        .map(Site::name)
+                        .toList();
+        long held =
+                member.held().stream()
+                        .filter(it -> !it.isWithdrawn() && it.instance().site().isEmpty())
+                        .count();
+        if (held > 0 && member.status().isLive()) {
+            names.add("(holds " + held + ")");
+        }
+        if (!linked.isEmpty()) {
+            names.add("(link to " + Answer.names(linked) + ")");
+        }
+        return names;
+    }
+
+    private static String zone(Member member) {
+        return member.metadata()
+                .map(known -> known.labels().getOrDefault(NodeMetadata.ZONE, ""))
+                .orElse("");
+    }
+}

@@ -1,0 +1,128 @@
+package io.gossipdiscovery.cli.internal.command;
+
+import io.gossipdiscovery.cli.internal.ClusterClient;
+import io.gossipdiscovery.cli.internal.ClusterView;
+import io.gossipdiscovery.internal.shared.diagnostics.MemberDetails;
+import io.gossipdiscovery.internal.shared.diagnostics.MemberDetails.Traffic;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.model.ProblemKind;
+
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine.Command;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+@Command(
+        name = "reach",
+        description = {
+            "Finds firewalls: lists which nodes get no packets from which others.",
+            "The answer is yes if all packets arrive."
+        })
+final class ReachCommand extends ClusterCommand {
+    /** Time for packets to arrive, and for nodes to repeat a ping that was lost by chance. */
+    private static final long PAUSE_MILLIS = 1_000;
+
+    /** The times in two reports can differ by this much, because reports take time to arrive. */
+    private static final long TOLERANCE_NANOS = Duration.ofSeconds(3).toNanos();
+
+    private static final long NEVER = Long.MIN_VALUE / 2;
+
+    /** What a node remembers about the others, and when it answered. */
+    private record Snapshot(long nanos, Map<Address, MemberDetails> reports) {
+        private long time(Address other, Function<MemberDetails, @Nullable Duration> age) {
+            MemberDetails report = reports.get(other);
+            Duration elapsed = report == null ? null : age.apply(report);
+            return elapsed == null ? NEVER : nanos - elapsed.toNanos();
+        }
+    }
+
+    @Override
+    Answer ask(ClusterClient cluster) throws ClusterClient.NoAnswerException, InterruptedException {
+        return check(cluster, cluster.view());
+    }
+
+    /** Asks all nodes what they have sent, then what they have received. */
+    static Answer check(ClusterClient cluster, ClusterView view) throws InterruptedException {
+        List<Address> nodes =
+                view.members().stream()
+                        .filter(member -> member.status() != MemberStatus.LEFT)
+                        .map(member -> member.id().address())
+                        .toList();
+        Map<Address, Snapshot> sent = snapshots(cluster, nodes);
+        Thread.sleep(PAUSE_MILLIS);
+        Map<Address, Snapshot> received = snapshots(cluster, sent.keySet());
+        PacketLoss udp = compare(sent, received, MemberDetails::udp, false);
+        PacketLoss tcp = compare(sent, received, MemberDetails::tcp, true);
+
+        List<String> text = new ArrayList<>();
+        udp.summary().forEach(line -> text.add("No UDP " + line));
+        tcp.summary().forEach(line -> text.add("No TCP " + line));
+        if (!text.isEmpty()) {
+            text.add("Check the firewalls. Each node needs its port open for UDP and TCP.");
+        }
+        view.live().stream()
+                .filter(node -> !received.containsKey(node))
+                .forEach(node -> text.add("Not checked, because it does not answer: " + node));
+        view.problems(ProblemKind.TCP_BLOCKED::equals).forEach(it -> text.add(it.text()));
+        boolean isYes = text.isEmpty();
+        if (isYes) {
+            text.add(
+                    "All packets between %d nodes arrive (%d pairs by UDP, %d by TCP)"
+                            .formatted(received.size(), udp.size(), tcp.size()));
+        }
+        return new Answer(isYes, Map.of("noUdp", udp.lost(), "noTcp", tcp.lost()), text);
+    }
+
+    private static Map<Address, Snapshot> snapshots(
+            ClusterClient cluster, Collection<Address> nodes) throws InterruptedException {
+        return cluster.ask(
+                nodes,
+                (reader, node) -> {
+                    Map<Address, MemberDetails> reports = new HashMap<>();
+                    reader.details(node).forEach(it -> reports.put(it.member().address(), it));
+                    return new Snapshot(System.nanoTime(), reports);
+                });
+    }
+
+    /**
+     * Finds pings that did not arrive.
+     *
+     * @param keepsConnections whether nodes keep their connections. Then an old packet shows that
+     *     packets still arrive now
+     */
+    private static PacketLoss compare(
+            Map<Address, Snapshot> sent,
+            Map<Address, Snapshot> received,
+            Function<MemberDetails, Traffic> transport,
+            boolean keepsConnections) {
+        PacketLoss loss = new PacketLoss();
+        for (Map.Entry<Address, Snapshot> from : sent.entrySet()) {
+            for (Map.Entry<Address, Snapshot> to : received.entrySet()) {
+                long ping =
+                        from.getValue()
+                                .time(to.getKey(), it -> transport.apply(it).sinceUnanswered());
+                long last =
+                        to.getValue()
+                                .time(from.getKey(), it -> transport.apply(it).sinceReceived());
+                if (last < ping - TOLERANCE_NANOS) {
+                    loss.add(from.getKey(), to.getKey(), true, ping);
+                } else if (last != NEVER) {
+                    loss.add(
+                            from.getKey(),
+                            to.getKey(),
+                            false,
+                            keepsConnections ? to.getValue().nanos : last);
+                }
+            }
+        }
+        return loss;
+    }
+}

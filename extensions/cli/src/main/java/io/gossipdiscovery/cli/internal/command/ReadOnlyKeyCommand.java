@@ -1,0 +1,26 @@
+package io.gossipdiscovery.cli.internal.command;
+
+import io.gossipdiscovery.cli.internal.ClusterClient;
+import io.gossipdiscovery.internal.shared.node.ClusterKeys;
+
+import picocli.CommandLine.Command;
+
+import java.util.List;
+
+@Command(
+        name = "read-only-key",
+        description = {
+            "Prints a key that can read the cluster, but can neither join nor change it.",
+            "It is derived from the key of the cluster. No node is asked."
+        })
+final class ReadOnlyKeyCommand extends ClusterCommand {
+    @Override
+    Answer ask(ClusterClient cluster) {
+        List<String> keys = ClusterKeys.readOnlyKeys(cluster.config());
+        if (keys.isEmpty()) {
+            throw gossip.wrongUsage(
+                    "Set the key of the cluster in " + Gossip.KEY_VARIABLE + " or --key-file.");
+        }
+        return Answer.of(keys);
+    }
+}

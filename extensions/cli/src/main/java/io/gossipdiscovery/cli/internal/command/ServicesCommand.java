@@ -1,0 +1,180 @@
+package io.gossipdiscovery.cli.internal.command;
+
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.cli.internal.ClusterClient;
+import io.gossipdiscovery.cli.internal.ClusterView;
+import io.gossipdiscovery.cli.internal.RecentlyEnded;
+import io.gossipdiscovery.cli.internal.Table;
+import io.gossipdiscovery.internal.shared.diagnostics.EndedInstance;
+import io.gossipdiscovery.internal.shared.node.ClientView;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.model.ProblemKind;
+import io.gossipdiscovery.routing.Route;
+import io.gossipdiscovery.routing.Router;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+
+@Command(
+        name = "services",
+        description = {
+            "Lists services and their instances, and says why an instance gets no calls.",
+            "The answer is no if a service that existed in the last hour is down,",
+            "or if a bridge is full or keeps instances that may have ended.",
+            "With a name, the answer is yes if callers can use at least one instance.",
+            "Failover to another site does not count."
+        })
+final class ServicesCommand extends ClusterCommand {
+    /** Maximum number of ended instances that are listed for a service. */
+    private static final int MAX_ENDED = 5;
+
+    /** The problems that make the list of all services incomplete or doubtful. */
+    private static final Set<ProblemKind> PROBLEMS =
+            Set.of(ProblemKind.LAST_RESORT, ProblemKind.BRIDGE_IN_DOUBT, ProblemKind.BRIDGE_FULL);
+
+    @Parameters(arity = "0..1", paramLabel = "SERVICE", description = "List only this one")
+    private String service = "";
+
+    @Override
+    Answer ask(ClusterClient cluster) throws ClusterClient.NoAnswerException, InterruptedException {
+        ClusterView view = cluster.view();
+        RecentlyEnded recentlyEnded = RecentlyEnded.of(cluster, view);
+        Catalog catalog = view.catalog();
+        SortedSet<String> known = recentlyEnded.services(view);
+        if (service.isEmpty()) {
+            return listAll(catalog, recentlyEnded, known).with(view.problems(PROBLEMS::contains));
+        }
+        if (!known.contains(service) && catalog.all(service).isEmpty()) {
+            return Answer.unknown("No service is called " + service + ".", service, known);
+        }
+        String name = known.contains(service) ? known.tailSet(service).first() : service;
+        Answer list = list(catalog, recentlyEnded, List.of(name), true);
+        Route local = Router.create().withoutFailover().route(catalog, service);
+        boolean isCalled = !ClusterView.replying(local).isEmpty();
+        return new Answer(isCalled, list.data(), list.text());
+    }
+
+    /** Lists the services that run in this site or did so, and no instances of other sites. */
+    static Answer listAll(
+            Catalog catalog, RecentlyEnded recentlyEnded, Collection<String> services) {
+        List<String> own = new ArrayList<>();
+        for (String service : services) {
+            if (catalog.all(service).stream().anyMatch(it -> it.site().isEmpty())
+                    || !recentlyEnded.ofService(service).isEmpty()
+                    || catalog.all(service).isEmpty() && catalog.remote(service).isEmpty()) {
+                own.add(service);
+            }
+        }
+        Answer list = list(catalog, recentlyEnded, own, false);
+        List<String> text = new ArrayList<>(list.text());
+        if (!catalog.sites().isEmpty()) {
+            text.add("Instances of other sites are not listed. See: sites");
+        }
+        return new Answer(list.isYes(), list.data(), text);
+    }
+
+    /** Lists the instances. The answer is yes if no service is down. */
+    private static Answer list(
+            Catalog catalog,
+            RecentlyEnded recentlyEnded,
+            Collection<String> services,
+            boolean withRemote) {
+        Table table = table(catalog, recentlyEnded, services, withRemote);
+        List<String> down =
+                services.stream().filter(it -> ClusterView.isDown(catalog, it)).toList();
+        List<String> text = new ArrayList<>(table.text());
+        down.forEach(service -> text.add(ClusterView.downText(catalog, service)));
+        services.forEach(
+                service -> ClusterView.failoverText(catalog, service).ifPresent(text::add));
+        return new Answer(down.isEmpty(), table.data(), text);
+    }
+
+    /**
+     * Has a row for each live instance, and for the last instances of a service that is down.
+     *
+     * @param withRemote whether to add the instances of other sites to which a service can fail
+     *     over
+     */
+    static Table table(
+            Catalog catalog,
+            RecentlyEnded recentlyEnded,
+            Collection<String> services,
+            boolean withRemote) {
+        Table table =
+                new Table("service", "instance", "address", "status", "version", "node", "called");
+        for (String service : services) {
+            Route route = ClusterView.route(catalog, service);
+            List<CatalogEntry> entries = new ArrayList<>(catalog.all(service));
+            entries.addAll(withRemote ? catalog.remote(service) : List.of());
+            for (CatalogEntry it : entries) {
+                add(
+                        table,
+                        service,
+                        it.instance(),
+                        where(it),
+                        ClusterView.status(it),
+                        called(route, it));
+            }
+            if (ClusterView.isDown(catalog, service)) {
+                for (EndedInstance it :
+                        recentlyEnded.ofService(service).stream().limit(MAX_ENDED).toList()) {
+                    add(
+                            table,
+                            service,
+                            it.instance(),
+                            it.node().address().toString(),
+                            RecentlyEnded.status(it),
+                            "no: it " + RecentlyEnded.how(it));
+                }
+            }
+        }
+        return table;
+    }
+
+    private static String where(CatalogEntry entry) {
+        String behind =
+                entry.instanceCount() > 1 ? ", ingress of at least " + entry.instanceCount() : "";
+        return entry.site()
+                .map(site -> "site " + site + behind)
+                .orElse((entry.isHeld() ? "held by " : "") + entry.node().address());
+    }
+
+    private static void add(
+            Table table,
+            String service,
+            Instance instance,
+            String where,
+            String status,
+            String called) {
+        ClientView view = ClientView.of(service, instance);
+        table.add(
+                view.service(),
+                view.id(),
+                ClusterView.address(instance),
+                status,
+                instance.version(),
+                where,
+                called);
+    }
+
+    static String called(Route route, CatalogEntry entry) {
+        Route.Reason reason = route.leftOut().getOrDefault(entry, route.remoteLeftOut().get(entry));
+        if (reason != null) {
+            return "no: " + reason.text();
+        }
+        if (entry.status() != MemberStatus.ALIVE) {
+            Route.Reason doubt =
+                    entry.site().isEmpty() ? Route.Reason.SUSPECT : Route.Reason.SITE_DISCONNECTED;
+            return "yes, but " + doubt.text();
+        }
+        return route.isFallback() ? "yes: there is no better one" : "yes";
+    }
+}

@@ -1,0 +1,167 @@
+package io.gossipdiscovery.cli.internal.command;
+
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.cli.internal.ClusterClient;
+import io.gossipdiscovery.cli.internal.ClusterView;
+import io.gossipdiscovery.cli.internal.RecentlyEnded;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.routing.Route;
+import io.gossipdiscovery.routing.Router;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeMap;
+
+@Command(
+        name = "wait",
+        description = {
+            "Waits until callers know new instances of a service, for example during a deployment.",
+            "The answer is yes as soon as all nodes would call them.",
+            "Instances of another site count only for a name with that site, such as orders--us."
+        })
+final class WaitCommand extends ClusterCommand {
+    private static final long INTERVAL_MILLIS = 250;
+
+    /** The nodes that must know the instances. */
+    enum SeenBy {
+        ALL,
+        ONE
+    }
+
+    @Parameters(paramLabel = "SERVICE", description = "Name of the service")
+    private String service = "";
+
+    @Option(
+            names = "--instances",
+            paramLabel = "N",
+            defaultValue = "1",
+            description = "Minimum number of instances. Default: 1")
+    private int instances;
+
+    @Option(
+            names = "--version",
+            paramLabel = "V",
+            description = "Count only instances with this version of the application")
+    private String version = "";
+
+    @Option(
+            names = "--seen-by",
+            paramLabel = "all|one",
+            defaultValue = "all",
+            description = "Ask all nodes, or only one. Default: all")
+    private SeenBy seenBy = SeenBy.ALL;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "SECONDS",
+            defaultValue = "60",
+            description = "The answer is no after this time. Default: 60")
+    private int timeout;
+
+    @Override
+    Answer ask(ClusterClient cluster) throws ClusterClient.NoAnswerException, InterruptedException {
+        long deadline = System.nanoTime() + Duration.ofSeconds(timeout).toNanos();
+        while (true) {
+            boolean isLast = System.nanoTime() >= deadline;
+            try {
+                Answer answer = count(cluster, isLast);
+                if (answer.isYes() || isLast) {
+                    return answer;
+                }
+            } catch (ClusterClient.NoAnswerException e) {
+                if (isLast) {
+                    throw e; // until then, the first node may be starting
+                }
+            }
+            Thread.sleep(INTERVAL_MILLIS);
+        }
+    }
+
+    private Answer count(ClusterClient cluster, boolean isLast)
+            throws ClusterClient.NoAnswerException, InterruptedException {
+        ClusterView first = cluster.view();
+        List<Address> callers = seenBy == SeenBy.ALL ? first.live() : List.of(first.node());
+        Map<Address, ClusterView> views =
+                seenBy == SeenBy.ALL
+                        ? cluster.ask(
+                                callers,
+                                (reader, node) -> new ClusterView(node, reader.members(node)))
+                        : Map.of(first.node(), first);
+        Map<String, Object> data = new TreeMap<>();
+        List<String> text = new ArrayList<>();
+        Map<Long, List<String>> byCount = new TreeMap<>();
+        for (Address caller : callers) {
+            ClusterView view = views.get(caller);
+            long count = view == null ? 0 : count(view);
+            data.put(caller.toString(), count);
+            if (view == null) {
+                text.add(caller + " does not answer");
+            } else if (count < instances) {
+                byCount.computeIfAbsent(count, key -> new ArrayList<>()).add(caller.toString());
+            } else if (seenBy == SeenBy.ALL && !callers.containsAll(view.live())) {
+                text.add(caller + " knows new nodes, which were not asked yet");
+            }
+        }
+        if (isLast && !byCount.isEmpty() && views.values().stream().noneMatch(this::knowsService)) {
+            SortedSet<String> known = RecentlyEnded.of(cluster, first).services(first);
+            text.add(
+                    known.contains(service)
+                            ? "No node knows an instance of "
+                                    + service
+                                    + ". See: explain "
+                                    + service
+                            : "No node knows the service "
+                                    + service
+                                    + "."
+                                    + Answer.suggestion(service, known));
+        } else {
+            byCount.forEach(
+                    (count, nodes) ->
+                            text.add(
+                                    "%s %s %d of %d healthy instances"
+                                            .formatted(
+                                                    Answer.names(nodes),
+                                                    nodes.size() == 1 ? "knows" : "know",
+                                                    count,
+                                                    instances)));
+        }
+        boolean isYes = text.isEmpty();
+        if (isYes) {
+            text.add(
+                    "%d of %d nodes would call at least %d %s of %s"
+                            .formatted(
+                                    callers.size(),
+                                    first.live().size(),
+                                    instances,
+                                    instances == 1 ? "instance" : "instances",
+                                    service));
+        }
+        return new Answer(isYes, data, text);
+    }
+
+    private boolean knowsService(ClusterView view) {
+        return !route(view).entries().isEmpty() || !route(view).leftOut().isEmpty();
+    }
+
+    private Route route(ClusterView view) {
+        return Router.create().withoutFailover().route(view.catalog(), service);
+    }
+
+    /** Returns how many healthy instances a node knows. A fallback does not count. */
+    private long count(ClusterView view) {
+        Route route = route(view);
+        return route.isFallback()
+                ? 0
+                : route.entries().stream()
+                        .filter(it -> version.isEmpty() || version.equals(it.instance().version()))
+                        .mapToLong(CatalogEntry::instanceCount)
+                        .sum();
+    }
+}

@@ -1,0 +1,327 @@
+package io.gossipdiscovery.cli.internal.node;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.bridge.internal.Bridge;
+import io.gossipdiscovery.bridge.internal.LinkNode;
+import io.gossipdiscovery.bridge.internal.RunningBridge;
+import io.gossipdiscovery.bridge.internal.TextSettings;
+import io.gossipdiscovery.bridge.internal.access.ServicePatterns;
+import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
+import io.gossipdiscovery.bridge.internal.config.BridgeSettingException;
+import io.gossipdiscovery.bridge.internal.link.SiteSettings;
+import io.gossipdiscovery.cli.internal.FatalErrors;
+import io.gossipdiscovery.cli.internal.Log;
+import io.gossipdiscovery.internal.shared.TcpProbe;
+import io.gossipdiscovery.model.Subscription;
+
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParentCommand;
+import picocli.CommandLine.Spec;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Runs a node, a bridge and links until a signal arrives. */
+@Command(
+        name = "agent",
+        description = {
+            "Runs a node that serves programs without the library, or links this site to others.",
+            "A port without a host is for this machine only. Without any, the agent is a seed."
+        },
+        exitCodeList = {
+            "0:stopped by a signal",
+            "2:wrong usage",
+            "3:a fatal error, such as a full heap"
+        })
+public final class AgentCommand implements Callable<Integer> {
+    private static final String COPY_FROM_VARIABLE = "GOSSIP_DISCOVERY_BRIDGE_COPYFROM";
+    private static final String PORT = "[HOST:]PORT";
+
+    @ParentCommand
+    @SuppressWarnings("NullAway.Init") // set by picocli
+    private SharedOptions shared;
+
+    @Spec
+    @SuppressWarnings("NullAway.Init") // set by picocli
+    private CommandSpec spec;
+
+    @Option(
+            names = "--service",
+            paramLabel = "NAME=[HOST:]PORT",
+            description = "List this service while its port accepts connections. Repeatable")
+    private List<String> services = List.of();
+
+    @Option(
+            names = "--min-instances",
+            paramLabel = "NAME=N",
+            description = "With fewer instances of that --service, another site helps out")
+    private Map<String, Integer> minInstances = Map.of();
+
+    // The method setting reads the next options by their names.
+
+    @Option(
+            names = "--eureka",
+            paramLabel = PORT,
+            description = "Serve Eureka's API, usually at 8761")
+    private String eureka = "";
+
+    @Option(
+            names = "--consul",
+            paramLabel = PORT,
+            description = "Serve Consul's API for reading, usually at 8500")
+    private String consul = "";
+
+    @Option(names = "--dns", paramLabel = PORT, description = "Serve DNS, usually at 8600")
+    private String dns = "";
+
+    @Option(
+            names = "--prometheus",
+            paramLabel = PORT,
+            description = "Serve only targets for Prometheus, and the agent's metrics and health")
+    private String prometheus = "";
+
+    @Option(
+            names = "--token-file",
+            paramLabel = "FILE",
+            description = "Ask HTTP clients for a token of this file")
+    private String tokenFile = "";
+
+    @Option(
+            names = "--open",
+            paramLabel = "API",
+            split = ",",
+            description =
+                    "Let everybody use this port without a token: eureka, consul, dns or prometheus")
+    private List<String> open = List.of();
+
+    @Option(
+            names = "--tls-certificate",
+            paramLabel = "FILE",
+            description = "Serve HTTPS with these certificates (PEM)")
+    private String tlsCertificate = "";
+
+    @Option(
+            names = "--tls-key",
+            paramLabel = "FILE",
+            description = "Their private key (PEM, PKCS #8)")
+    private String tlsKey = "";
+
+    @Option(
+            names = "--copy-from",
+            paramLabel = "URL",
+            split = ",",
+            description =
+                    "Copy this Eureka server while it answers. If the URL has a password, set "
+                            + COPY_FROM_VARIABLE
+                            + " instead")
+    private List<String> copyFrom = List.of();
+
+    @Option(
+            names = "--no-probe",
+            paramLabel = "SERVICE",
+            split = ",",
+            description = "Do not connect to this service to see whether it runs. * is any text")
+    private List<String> noProbe = List.of();
+
+    @Option(
+            names = "--datacenter",
+            paramLabel = "NAME",
+            description = "Name in Consul's API and DNS. Default: the site, or dc1")
+    private String datacenter = "";
+
+    @Option(
+            names = "--domain",
+            paramLabel = "NAME",
+            description = "End of the names in DNS. Default: consul")
+    private String domain = "";
+
+    @Mixin private SiteOptions siteOptions = new SiteOptions();
+    @Mixin private NodeOptions nodeOptions = new NodeOptions();
+
+    @Override
+    public Integer call() throws InterruptedException {
+        Log.show(Level.INFO);
+        try {
+            BridgeConfig config = bridgeConfig();
+            Optional<SiteSettings> sites = ofLinks(siteOptions::config);
+            GossipDiscovery node = nodeOptions.start(shared);
+            try {
+                warnIfOnlyGossipIsLocal(node, config, sites);
+                serve(node, config, sites);
+            } finally {
+                NodeOptions.leave(node);
+            }
+            return 0;
+        } catch (BridgeSettingException e) {
+            throw new ParameterException(spec.commandLine(), e.getMessage(name -> "--" + name));
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static void warnIfOnlyGossipIsLocal(
+            GossipDiscovery node, BridgeConfig config, Optional<SiteSettings> sites) {
+        Stream.concat(
+                        config.ports().values().stream(),
+                        sites.flatMap(SiteSettings::listen).stream())
+                .filter(
+                        it ->
+                                node.self().address().isLoopback()
+                                        && !it.getAddress().isLoopbackAddress())
+                .findFirst()
+                .ifPresent(
+                        it ->
+                                LoggerFactory.getLogger(AgentCommand.class)
+                                        .warn(
+                                                "This agent serves other machines on port {}, but gossips only on loopback, so it finds no application or agent on another machine. Add --bind 0.0.0.0, --seed and --key-file.",
+                                                it.getPort()));
+    }
+
+    /**
+     * Runs a step whose errors name settings of the links, which have other options than those of
+     * the bridge.
+     */
+    private static <T> T ofLinks(Supplier<T> step) {
+        try {
+            return step.get();
+        } catch (BridgeSettingException e) {
+            throw new IllegalArgumentException(e.getMessage(SiteOptions::option), e);
+        }
+    }
+
+    private BridgeConfig bridgeConfig() {
+        TextSettings settings = new TextSettings(this::setting);
+        for (String name : TextSettings.NAMES) {
+            if (!settings.hasPort() && !name.equals("no-probe") && !setting(name).isBlank()) {
+                throw new BridgeSettingException(
+                        "{"
+                                + name
+                                + "} has no effect without a port. Add {eureka}, {consul}, {dns} or {prometheus}.");
+            }
+        }
+        return settings.toConfig();
+    }
+
+    private String setting(String name) {
+        if (name.equals("copy-from") && copyFrom.isEmpty()) {
+            return shared.environment().getOrDefault(COPY_FROM_VARIABLE, "");
+        }
+        Object value = spec.findOption("--" + name).getValue();
+        return value instanceof List<?> list
+                ? String.join(",", list.stream().map(String::valueOf).toList())
+                : value.toString();
+    }
+
+    private void serve(GossipDiscovery node, BridgeConfig config, Optional<SiteSettings> sites)
+            throws InterruptedException {
+        List<FixedService> fixed = fixedServices(node);
+        CountDownLatch stopped = new CountDownLatch(1);
+        Signals.handle(signal -> stopped.countDown(), "TERM", "INT", "HUP");
+        // One thread for each service, so that a silent one delays no other.
+        ScheduledExecutorService probes = Executors.newScheduledThreadPool(fixed.size());
+        Bridge bridge = null;
+        LinkNode links = null;
+        try {
+            startProbes(node, fixed, new ServicePatterns(config.noProbe()), probes);
+            links = sites.map(it -> ofLinks(() -> LinkNode.start(node, it))).orElse(null);
+            bridge =
+                    config.ports().isEmpty()
+                            ? null
+                            : RunningBridge.start(
+                                    node, config, links == null ? Map::of : links::counters);
+            FatalErrors.endProcess();
+            SmallHeap.keep();
+            stopped.await();
+        } finally {
+            if (links != null) {
+                links.close();
+            }
+            if (bridge != null) {
+                bridge.close();
+            }
+            probes.shutdown();
+            probes.awaitTermination(2, TimeUnit.SECONDS);
+        }
+    }
+
+    private List<FixedService> fixedServices(GossipDiscovery node) {
+        Map<String, Integer> needed = new HashMap<>();
+        minInstances.forEach((name, number) -> needed.put(name.toLowerCase(Locale.ROOT), number));
+        List<FixedService> fixed =
+                services.stream().map(it -> new FixedService(node, it, needed)).toList();
+        fixed.forEach(it -> needed.remove(it.instance().service()));
+        if (!needed.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "--min-instances names " + needed.keySet() + ", but no --service does.");
+        }
+        return fixed;
+    }
+
+    /** Waits up to 2 s for the first results, so that the bridge does not deny these services. */
+    private static void startProbes(
+            GossipDiscovery node,
+            List<FixedService> fixed,
+            ServicePatterns trusted,
+            ScheduledExecutorService probes)
+            throws InterruptedException {
+        Set<FixedService> unchecked = ConcurrentHashMap.newKeySet();
+        unchecked.addAll(fixed);
+        CountDownLatch listed = new CountDownLatch(1);
+        Runnable look =
+                () -> {
+                    if (unchecked.isEmpty() && fixed.stream().noneMatch(FixedService::isOnItsWay)) {
+                        listed.countDown();
+                    }
+                };
+        Subscription watch = node.watch(catalog -> look.run());
+        for (FixedService service : fixed) {
+            if (trusted.matches(service.instance().service())) {
+                service.forbidProbes();
+            }
+            Runnable check =
+                    () -> {
+                        check(service, service.instance().canBeProbed());
+                        unchecked.remove(service);
+                        look.run();
+                    };
+            probes.scheduleWithFixedDelay(check, 0, 1, TimeUnit.SECONDS);
+        }
+        listed.await(2, TimeUnit.SECONDS);
+        watch.close();
+    }
+
+    private static void check(FixedService service, boolean isProbed) {
+        try {
+            if (isProbed) {
+                service.probe();
+            } else {
+                service.update(TcpProbe.Result.ACCEPTED);
+            }
+        } catch (IllegalArgumentException e) { // the bridge's clients have filled the node
+            LoggerFactory.getLogger(AgentCommand.class)
+                    .warn(
+                            "This agent cannot list {}, and tries again: {}",
+                            service.instance().id(),
+                            e.getMessage());
+        }
+    }
+}

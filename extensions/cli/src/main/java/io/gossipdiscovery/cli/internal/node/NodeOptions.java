@@ -1,0 +1,186 @@
+package io.gossipdiscovery.cli.internal.node;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.cli.internal.ClusterClient;
+import io.gossipdiscovery.cli.internal.DefaultPort;
+import io.gossipdiscovery.config.StartFailedException;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.config.SecurityMode;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
+import io.gossipdiscovery.internal.shared.node.SeedLists;
+import io.gossipdiscovery.internal.shared.node.ThisMachine;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.NodeMetadata;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+import picocli.CommandLine.Option;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Says where a node listens, with the defaults of the starter, and starts and stops it. */
+final class NodeOptions {
+    /** Maximum time to tell the other nodes that this one leaves. */
+    private static final Duration GRACE = Duration.ofSeconds(3);
+
+    @Option(
+            names = "--bind",
+            paramLabel = "IP",
+            description = "Address for gossip. Any but loopback needs the key. Default: 127.0.0.1")
+    private String bind = "127.0.0.1";
+
+    @Option(
+            names = "--bind-port",
+            paramLabel = "PORT",
+            description = "Port for gossip, UDP and TCP. Default: the first free one from 7946")
+    private @Nullable Integer bindPort;
+
+    @Option(
+            names = "--advertise",
+            paramLabel = "IP",
+            description =
+                    "Address that others use. Default: --bind, or the one that leads to the first seed")
+    private String advertise = "";
+
+    @Option(
+            names = "--advertise-port",
+            paramLabel = "PORT",
+            description = "Port that other nodes use, behind a port mapping")
+    private int advertisePort;
+
+    @Option(names = "--zone", paramLabel = "NAME", description = "Availability zone")
+    private String zone = "";
+
+    @Option(
+            names = "--no-encryption",
+            description =
+                    "Join a cluster without a key. Everybody who reaches the port can redirect calls")
+    private boolean isPlain;
+
+    /**
+     * Starts a node. It joins in the background.
+     *
+     * @throws IllegalArgumentException if an option is wrong. The message names it
+     */
+    GossipDiscovery start(SharedOptions shared) {
+        // Netty needs it only for the names of channels, and warns if it finds no network card.
+        System.setProperty("io.netty.machineId", "02:00:00:00:00:01");
+        try {
+            return start(config(shared));
+        } catch (IllegalArgumentException | StartFailedException e) {
+            throw new IllegalArgumentException(withOptionNames(String.valueOf(e.getMessage())), e);
+        }
+    }
+
+    private GossipDiscovery start(NodeConfig config) {
+        try {
+            return NodeAccess.start(config);
+        } catch (StartFailedException e) {
+            if (e.reason() != StartFailedException.Reason.PORT_TAKEN
+                    || bindPort != null
+                    || advertisePort != 0) {
+                throw e;
+            }
+            return NodeAccess.start(config.bind(it -> it.withPorts(0, 0)));
+        }
+    }
+
+    /** Tells the other nodes that this one leaves, and closes it. */
+    static void leave(GossipDiscovery node) {
+        try (node) {
+            node.leave(GRACE)
+                    .exceptionally(failure -> null) // the others notice the closed port
+                    .completeOnTimeout(null, GRACE.toSeconds() + 1, TimeUnit.SECONDS)
+                    .join();
+        }
+    }
+
+    NodeConfig config(SharedOptions shared) {
+        Address bound = ip("--bind", bind);
+        List<String> seeds =
+                shared.seeds().isEmpty()
+                        ? defaultSeeds(bound)
+                        : shared.seeds().stream().map(this::seed).toList();
+        Address advertised = advertise.isEmpty() ? bound : ip("--advertise", advertise);
+        if (advertised.isLoopback()) {
+            checkSeedsAreHere(seeds);
+        }
+        return shared.applyTo(bound.isLoopback() ? NodeConfig.local() : NodeConfig.lan())
+                .seeds(seeds)
+                .labels(zone.isBlank() ? Map.of() : Map.of(NodeMetadata.ZONE, zone))
+                .security(it -> isPlain ? it.withMode(SecurityMode.NONE) : it)
+                .bind(
+                        it ->
+                                it.withAddress(bound.host())
+                                        .withPorts(
+                                                bindPort == null ? DefaultPort.FIRST : bindPort,
+                                                bindPort == null ? DefaultPort.LAST : bindPort)
+                                        .withAdvertisedAddress(
+                                                advertised.equals(bound) ? "" : advertised.host())
+                                        .withAdvertisedPort(advertisePort));
+    }
+
+    private static List<String> defaultSeeds(Address bound) {
+        if (!bound.isLoopback()) {
+            return List.of();
+        }
+        return Stream.of(bound, Address.of(bound.isV4() ? "127.0.0.1" : "::1", 1))
+                .distinct()
+                .flatMap(host -> DefaultPort.at(host).stream())
+                .toList();
+    }
+
+    /** Gives {@code dns:NAME} the port of this node, as the starter does. */
+    private String seed(String given) {
+        int port = advertisePort != 0 ? advertisePort : bindPort == null ? 0 : bindPort;
+        return DefaultPort.seed(
+                port != 0 && given.matches("dns:[^:]+") ? given + ":" + port : given);
+    }
+
+    private static void checkSeedsAreHere(List<String> texts) {
+        String problem = "This node listens on loopback, where other machines cannot reach it.";
+        String fix = "add --bind 0.0.0.0 and the key of the cluster.";
+        boolean isLiteral = SeedLists.isLiteral(texts);
+        if (isLiteral
+                && SeedLists.of(texts, List.of()).resolve().stream().noneMatch(ThisMachine::has)) {
+            throw new IllegalArgumentException(
+                    problem + " All seeds are on other machines, so " + fix);
+        }
+        if (!isLiteral && texts.stream().noneMatch(it -> it.startsWith("localhost:"))) {
+            LoggerFactory.getLogger(NodeOptions.class)
+                    .warn("{} If the seeds are on other machines, {}", problem, fix);
+        }
+    }
+
+    private static Address ip(String option, String text) {
+        try {
+            return Address.of(text, 1);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    option
+                            + " is '"
+                            + text
+                            + "'. Write an IP address without a port, such as 10.0.0.7.",
+                    e);
+        }
+    }
+
+    /** Replaces the names of the core's settings. */
+    private static String withOptionNames(String message) {
+        return message.replace("Set security.key to", "Set --key-file or security.key to")
+                .replace("security.key-file", "--key-file")
+                .replace("security.key", ClusterClient.KEY_VARIABLE)
+                .replace("set security.mode to none", "add --no-encryption")
+                .replace("security.mode is none", "--no-encryption is set")
+                .replace("no application can join", "no node can join")
+                .replace("bind.address", "--bind")
+                .replace("bind.port", "--bind-port")
+                .replace("advertise.address", "--advertise")
+                .replace("advertise.port", "--advertise-port");
+    }
+}

@@ -1,0 +1,79 @@
+package io.gossipdiscovery.cli.internal.node;
+
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What Java's API for processes lacks. */
+final class Processes {
+    // Positions in /proc/PID/stat, after the name of the program.
+    private static final int STATE = 0;
+    private static final int GROUP = 2;
+    private static final int FOREGROUND_GROUP = 5;
+
+    private Processes() {}
+
+    /**
+     * Returns a command whose process can receive SIGQUIT. Java blocks that signal, and its
+     * children inherit that. Only the {@code env} of GNU can undo it. Without that, returns the
+     * same command.
+     */
+    static List<String> withSigquit(List<String> command) throws InterruptedException {
+        List<String> env = List.of("/usr/bin/env", "--default-signal=QUIT", "--");
+        try {
+            ProcessBuilder attempt = new ProcessBuilder(env.get(0), env.get(1), "true");
+            // env would take a name with '=' for a variable.
+            if (!command.get(0).contains("=") && attempt.start().waitFor() == 0) {
+                return Stream.concat(env.stream(), command.stream()).toList();
+            }
+        } catch (IOException e) {
+            // this system has no env
+        }
+        return command;
+    }
+
+    /** Sends a signal such as {@code HUP}. If that is impossible, logs it. */
+    static void send(String signal, ProcessHandle process) throws InterruptedException {
+        if (signal.equals("TERM")) {
+            process.destroy();
+        } else if (process.isAlive()) {
+            try {
+                new ProcessBuilder("/bin/sh", "-c", "kill -s " + signal + " " + process.pid())
+                        .start()
+                        .waitFor();
+            } catch (IOException e) {
+                LoggerFactory.getLogger(Processes.class)
+                        .warn("The program does not get SIG{}, because that needs /bin/sh", signal);
+            }
+        }
+    }
+
+    /** Returns false also if the process has ended, but nobody has asked for its exit code. */
+    static boolean isRunning(ProcessHandle process) {
+        return process.isAlive() && stat(process).filter(it -> it[STATE].equals("Z")).isEmpty();
+    }
+
+    /** Returns whether Ctrl-C in a terminal reaches this process, and so its children. */
+    static boolean isInForeground() {
+        return stat(ProcessHandle.current())
+                .map(it -> it[GROUP].equals(it[FOREGROUND_GROUP]) && !it[GROUP].equals("0"))
+                .orElseGet(() -> System.console() != null);
+    }
+
+    /** Returns what Linux tells about a process. Empty on other systems. */
+    private static Optional<String[]> stat(ProcessHandle process) {
+        try {
+            Path file = Path.of("/proc", String.valueOf(process.pid()), "stat");
+            String line = Files.readString(file, StandardCharsets.ISO_8859_1);
+            return Optional.of(line.substring(line.lastIndexOf(')') + 2).split(" "));
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,165 @@
+package io.gossipdiscovery.cli.internal.node;
+
+import io.gossipdiscovery.bridge.internal.config.BridgeSettingException;
+import io.gossipdiscovery.bridge.internal.link.SiteSettings;
+import io.gossipdiscovery.catalog.Site;
+
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine.Option;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The options that make an agent a link node. Those of a link follow its {@code --link}. */
+final class SiteOptions {
+    private final Map<String, String> site = new HashMap<>();
+    private final List<Map<String, String>> links = new ArrayList<>();
+    private String misplaced = "";
+
+    @Option(names = "--site", paramLabel = "NAME", description = "Name of this site, for links")
+    void name(String name) {
+        site.put("name", name);
+    }
+
+    @Option(
+            names = "--site-listen",
+            paramLabel = "[HOST:]PORT",
+            description = "Let other sites poll this port, usually 7950")
+    void listen(String address) {
+        site.put("listen", address);
+    }
+
+    @Option(
+            names = "--site-address",
+            paramLabel = "URL",
+            description =
+                    "Export this ingress in place of instances: https://{service}.example.com")
+    void address(String pattern) {
+        site.put("address", pattern);
+    }
+
+    @Option(
+            names = "--site-weight-file",
+            paramLabel = "FILE",
+            description = "Percentage of its usual failover calls that this site takes. Reloaded")
+    void weightFile(String file) {
+        site.put("weight-file", file);
+    }
+
+    @Option(
+            names = "--site-tls-certificate",
+            paramLabel = "FILE",
+            description = "Use mutual TLS on all links, with this certificate (PEM). Reloaded")
+    void tlsCertificate(String file) {
+        site.put("tls-certificate", file);
+    }
+
+    @Option(
+            names = "--site-tls-key",
+            paramLabel = "FILE",
+            description = "Its private key (PEM, PKCS #8)")
+    void tlsKey(String file) {
+        site.put("tls-key", file);
+    }
+
+    @Option(
+            names = "--site-tls-trust",
+            paramLabel = "FILE",
+            description = "Authorities that certify the other sites (PEM)")
+    void tlsAuthorities(String file) {
+        site.put("tls-trust", file);
+    }
+
+    // picocli calls the next methods for each use of the option, with all values so far.
+
+    @Option(
+            names = "--link",
+            paramLabel = "SITE",
+            description = "Link to this site. Its options follow. Repeat in the order of failover")
+    void link(List<String> all) {
+        if (all.size() > links.size()) {
+            links.add(new HashMap<>(Map.of("site", all.get(all.size() - 1))));
+        }
+    }
+
+    @Option(
+            names = "--url",
+            paramLabel = "URLS",
+            description = "Where that site's link nodes listen")
+    void url(List<String> all) {
+        add("url", all);
+    }
+
+    @Option(
+            names = "--link-key-file",
+            paramLabel = "FILE",
+            description = "Keys of this pair of sites")
+    void keyFile(List<String> all) {
+        add("key-file", all);
+    }
+
+    @Option(names = "--export", paramLabel = "SERVICES", description = "Let that site import these")
+    void export(List<String> all) {
+        add("export", all);
+    }
+
+    @Option(
+            names = "--import",
+            paramLabel = "SERVICES",
+            description = "List these as SERVICE--SITE")
+    void imports(List<String> all) {
+        add("import", all);
+    }
+
+    @Option(
+            names = "--failover",
+            paramLabel = "SERVICES",
+            description = "Call these in that site if this one has too few")
+    void failover(List<String> all) {
+        add("failover", all);
+    }
+
+    private void add(String setting, List<String> all) {
+        if (!all.isEmpty() && links.isEmpty()) {
+            misplaced = setting;
+        } else if (!all.isEmpty()) {
+            links.get(links.size() - 1)
+                    .merge(setting, all.get(all.size() - 1), (a, b) -> a + "," + b);
+        }
+    }
+
+    /** Returns empty if no option is set, or throws a {@link BridgeSettingException}. */
+    Optional<SiteSettings> config() {
+        if (!misplaced.isEmpty()) {
+            throw new BridgeSettingException(
+                    "{" + misplaced + "} belongs to a link. Write {site} and a name before it.");
+        }
+        return SiteSettings.isSet(site, links)
+                ? Optional.of(SiteSettings.parse(site, links))
+                : Optional.empty();
+    }
+
+    /** Returns the metadata for {@code --min-instances}, or throws if the number is wrong. */
+    static Map<String, String> minInstances(@Nullable Integer number) {
+        if (number != null && (number < 1 || number > 1000)) {
+            throw new IllegalArgumentException("--min-instances must be 1 to 1000.");
+        }
+        return number == null ? Map.of() : Map.of(Site.MIN_INSTANCES, number.toString());
+    }
+
+    /** Returns the option for a setting of the links. */
+    static String option(String setting) {
+        return switch (setting) {
+            case "name" -> "--site";
+            case "listen", "address", "weight-file", "tls-certificate", "tls-key", "tls-trust" ->
+                    "--site-" + setting;
+            case "site" -> "--link";
+            case "key-file" -> "--link-key-file";
+            default -> "--" + setting;
+        };
+    }
+}

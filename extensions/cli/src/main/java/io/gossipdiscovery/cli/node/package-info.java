@@ -1,5 +1,0 @@
-/** The commands that start a node: {@code gossip agent} and {@code gossip run}. */
-@NullMarked
-package io.gossipdiscovery.cli.node;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,74 @@
+package io.gossipdiscovery.cli.internal.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.cli.internal.command.TestCluster.Result;
+import io.gossipdiscovery.model.ProblemKind;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.util.Optional;
+
+/** A problem that one node announces changes the exit code of commands that ask another node. */
+class ExitCodesTest {
+
+    private final TestCluster cluster = new TestCluster("");
+    private final GossipDiscovery asked = cluster.start("shop", "");
+
+    @AfterEach
+    void close() {
+        cluster.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "BRIDGE_FULL, is full, 1",
+        "BRIDGE_IN_DOUBT, keeps instances, 1",
+        "BRIDGE_OPEN, is open, 0"
+    })
+    void aProblemOfABridge(ProblemKind kind, String words, int codeOfServices) {
+        GossipDiscovery bridge = cluster.start("edge", "");
+
+        bridge.held().announce(kind, Optional.of("Some detail."));
+
+        awaitProblems(1);
+        Result members = cluster.run("members");
+        assertThat(members.out()).contains("The bridge edge-2 " + words, "Some detail.");
+        assertThat(members.code()).isOne();
+        assertThat(cluster.run("members", "--json").out()).contains("\"problems\":[\"bridge ");
+        assertThat(cluster.run("services").code()).isEqualTo(codeOfServices);
+
+        bridge.held().announce(kind, Optional.empty());
+
+        awaitProblems(0);
+        assertThat(cluster.run("members").code()).isZero();
+        assertThat(cluster.run("services").code()).isZero();
+    }
+
+    @Test
+    @Tag("slow")
+    void tcpThatCarriesOnlySmallPackets() {
+        GossipDiscovery stock = cluster.startWithoutLargeTcp("stock");
+
+        stock.messaging().publish("large", new byte[3000]);
+
+        awaitProblems(1);
+        for (String command : new String[] {"reach", "members"}) {
+            Result result = cluster.run(command);
+            assertThat(result.out())
+                    .contains(
+                            "TCP carries no data for stock-2.", asked.self().address().toString());
+            assertThat(result.code()).isOne();
+        }
+    }
+
+    private void awaitProblems(int count) {
+        TestCluster.await(
+                () -> asked.members().stream().mapToInt(it -> it.problems().size()).sum() == count);
+    }
+}

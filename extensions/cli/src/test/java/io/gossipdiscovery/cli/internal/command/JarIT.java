@@ -1,0 +1,151 @@
+package io.gossipdiscovery.cli.internal.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossipdiscovery.bridge.internal.Bridge;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.slf4j.Logger;
+
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Properties;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+
+/** Tests gossip.jar, which contains its libraries. */
+@Tag("slow")
+class JarIT {
+    private static final Path JAR = Path.of("target/gossip.jar");
+    private static final String THIRD_PARTY = "META-INF/THIRD-PARTY.txt";
+    private static final String PACKAGE = "  Package: ";
+
+    @ParameterizedTest
+    @CsvSource({"members, stock", "settings, probe.interval"})
+    void theJarReadsAClusterByItself(String verb, String expected)
+            throws IOException, InterruptedException {
+        try (TestCluster cluster = new TestCluster("")) {
+            cluster.start("stock", "1.0");
+            List<String> command = new ArrayList<>();
+            command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+            command.addAll(List.of("-jar", JAR.toString()));
+            command.addAll(List.of(cluster.withSeed(verb, "--json")));
+
+            Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+            String output =
+                    new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+            assertThat(process.waitFor()).as(output).isZero();
+            assertThat(output).contains(expected).hasLineCount(1);
+        }
+    }
+
+    @Test
+    void theJarHasOurLicense() throws IOException {
+        assertThat(read(JAR, "META-INF/LICENSE"))
+                .isEqualTo(Files.readString(Path.of("../../LICENSE")));
+    }
+
+    @Test
+    void theListOfLicensesNamesExactlyTheLibrariesInTheJar() throws IOException {
+        List<String> listed =
+                read(JAR, THIRD_PARTY)
+                        .lines()
+                        .filter(line -> line.startsWith(PACKAGE))
+                        .map(line -> line.substring(PACKAGE.length()))
+                        .toList();
+        try (ZipFile jar = new ZipFile(JAR.toFile())) {
+            List<String> found =
+                    jar.stream()
+                            .map(ZipEntry::getName)
+                            .filter(name -> name.endsWith(".class"))
+                            .map(name -> name.substring(0, name.lastIndexOf('/')).replace('/', '.'))
+                            .filter(
+                                    name ->
+                                            !name.startsWith("io.gossipdiscovery")
+                                                    || name.contains(".shaded."))
+                            .map(
+                                    name ->
+                                            listed.stream()
+                                                    .filter(it -> (name + ".").startsWith(it + "."))
+                                                    .findFirst()
+                                                    .orElse(name))
+                            .distinct()
+                            .toList();
+
+            assertThat(found)
+                    .as("each library needs its license, and its NOTICE file, in %s", THIRD_PARTY)
+                    .containsExactlyInAnyOrderElementsOf(listed);
+        }
+    }
+
+    @Test
+    void theListOfLicensesHasTheVersionOfEachLibrary() throws IOException {
+        List<String> lines = read(JAR, THIRD_PARTY).lines().toList();
+        try (ZipFile jar = new ZipFile(JAR.toFile())) {
+            assertThat(jar.stream().filter(it -> it.getName().endsWith("/pom.properties")))
+                    .filteredOn(it -> !it.getName().contains("gossipdiscovery"))
+                    .isNotEmpty()
+                    .allSatisfy(
+                            entry -> {
+                                Properties pom = new Properties();
+                                pom.load(jar.getInputStream(entry));
+                                assertThat(lines)
+                                        .withFailMessage(
+                                                "%s lacks the version of %s", THIRD_PARTY, pom)
+                                        .anyMatch(it -> it.endsWith(" " + pom.get("version")));
+                            });
+        }
+    }
+
+    @Test
+    void theLicenseOfSlf4jIsThatOfTheVersionInTheJar() throws IOException, URISyntaxException {
+        Path slf4j =
+                Path.of(Logger.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+
+        assertThat(read(JAR, THIRD_PARTY))
+                .containsIgnoringWhitespaces(read(slf4j, "META-INF/LICENSE.txt"));
+    }
+
+    /** Spring Boot and Java act on classes and files of Gson and dnsjava, if they find them. */
+    @Test
+    void theJarOfTheBridgeShowsNoLibraryToAnApplication() throws IOException, URISyntaxException {
+        Path bridge =
+                Path.of(Bridge.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+
+        try (ZipFile jar = new ZipFile(bridge.toFile())) {
+            assertThat(jar.stream().filter(it -> !it.isDirectory()).map(ZipEntry::getName))
+                    .allMatch(
+                            name ->
+                                    name.matches(
+                                            "io/gossipdiscovery/.*|META-INF/(?!services|versions).*"));
+        }
+        assertThat(read(JAR, THIRD_PARTY).lines())
+                .containsAll(read(bridge, THIRD_PARTY).lines().toList());
+    }
+
+    @Test
+    void theJarOffersNoServiceButItsLog() throws IOException {
+        try (ZipFile jar = new ZipFile(JAR.toFile())) {
+            assertThat(jar.stream().map(ZipEntry::getName))
+                    .filteredOn(name -> name.matches("META-INF/services/.+"))
+                    .containsExactly("META-INF/services/org.slf4j.spi.SLF4JServiceProvider");
+        }
+    }
+
+    private static String read(Path jar, String name) throws IOException {
+        try (ZipFile zip = new ZipFile(jar.toFile())) {
+            ZipEntry entry = zip.getEntry(name);
+            assertThat(entry).as("%s in %s", name, jar).isNotNull();
+            return new String(zip.getInputStream(entry).readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+}

@@ -1,0 +1,177 @@
+package io.gossipdiscovery.cli.internal.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonParser;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.cli.internal.RecentlyEnded;
+import io.gossipdiscovery.cli.internal.command.ClusterCommand.Answer;
+import io.gossipdiscovery.cli.internal.command.TestCluster.Result;
+import io.gossipdiscovery.internal.catalog.MemberCatalog;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.model.NodeMetadata;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Two services are down. The only vets has crashed, and customers has taken its address. The only
+ * visits was stopped.
+ */
+class OutageTest {
+    private static final TestCluster cluster = new TestCluster("");
+    private static Address reused;
+    private static Address left;
+
+    @BeforeAll
+    static void start() {
+        cluster.start("gateway", "");
+        GossipDiscovery visits = cluster.start("visits", "");
+        GossipDiscovery vets = cluster.startAt(0, "vets");
+        reused = vets.self().address();
+        left = visits.self().address();
+        cluster.kill(vets);
+        cluster.stop(visits);
+        cluster.startAt(reused.port(), "customers");
+    }
+
+    @AfterAll
+    static void stop() {
+        cluster.close();
+    }
+
+    /** Asks the node that started last, and so has seen neither service. */
+    private static Result run(String command) {
+        return cluster.run((command + " --seed " + reused).split(" "));
+    }
+
+    @Test
+    void servicesThatAreDownAreListedAndTheAnswerIsNo() {
+        Result services = run("services");
+        assertThat(services.code()).isEqualTo(1);
+        assertThat(services.out())
+                .containsPattern("vets +vets-3 +127.0.0.1:8003 +dead .* no: it died at 2")
+                .containsPattern("visits +visits-2 +127.0.0.1:8002 +left .* no: it was stopped")
+                .contains("vets: 0 up", "visits: 0 up")
+                .doesNotContain("customers: 0 up");
+        assertThat(run("services customers").code()).isZero();
+        assertThat(run("services VETS").out()).contains("vets: 0 up").doesNotContain("visits");
+        assertThat(JsonParser.parseString(run("services --json").out()).getAsJsonArray())
+                .extracting(it -> it.getAsJsonObject().get("status").getAsString())
+                .containsExactly("up", "up", "dead", "left");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"services vest", "explain vest", "wait vest --timeout 0"})
+    void anUnknownNameGetsOneLineWithSimilarNames(String command) {
+        Result result = run(command);
+        assertThat(result.code()).isEqualTo(1);
+        assertThat(result.out()).contains("vest", "Did you mean vets").hasLineCount(1);
+    }
+
+    @Test
+    void aServiceThatIsDownIsExplained() {
+        Result vets = run("explain vets");
+        assertThat(vets.code()).isEqualTo(1);
+        assertThat(vets.out()).startsWith("Nobody can call vets: 0 up").contains("it died at");
+
+        Result customers = run("explain customers");
+        assertThat(customers.code()).isZero();
+        assertThat(customers.out()).startsWith("2 of 2 nodes would call customers");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"vets-3", "127.0.0.1:8003"})
+    void aDeadInstanceIsExplainedAlthoughItsAddressIsUsedAgain(String name) {
+        Result vets = run("explain " + name);
+        assertThat(vets.code()).isEqualTo(1);
+        assertThat(vets.out())
+                .startsWith("vets-3 (" + reused + ") died at")
+                .contains("customers-4 has its address now", "declared dead by")
+                .doesNotContain("replaced an earlier process");
+    }
+
+    @Test
+    void aServiceIsDownIfNoInstanceReplies() {
+        Catalog catalog =
+                MemberCatalog.of(
+                        List.of(
+                                member(1, "cart", MemberStatus.SUSPECT),
+                                member(2, "cart", MemberStatus.ALIVE),
+                                member(3, "stock", MemberStatus.SUSPECT)));
+
+        Answer answer =
+                ServicesCommand.listAll(catalog, new RecentlyEnded(List.of()), catalog.services());
+
+        assertThat(answer.isYes()).isFalse();
+        assertThat(answer.text())
+                .endsWith("stock: 0 up, no instance replies")
+                .noneMatch(line -> line.startsWith("cart:"));
+    }
+
+    private static Member member(int number, String service, MemberStatus status) {
+        Instance instance = Instance.of(service, service + "-" + number, "10.0.0." + number, 8080);
+        return new Member(
+                new NodeId(Address.parse(instance.host() + ":7946"), 1),
+                status,
+                0,
+                Optional.of(new NodeMetadata(1, new TreeMap<>(), List.of(instance))));
+    }
+
+    @Test
+    void aNodeThatLeftKeepsItsName() {
+        assertThat(cluster.run("members").out()).containsPattern(left + " +left +visits-2");
+        assertThat(run("explain visits-2").out()).startsWith("visits-2 (" + left + ") was stopped");
+    }
+
+    @Test
+    void waitSaysOnceWhatSeveralNodesKnow() {
+        assertThat(run("wait customers --instances 2 --timeout 0").out())
+                .contains("know 1 of 2 healthy instances")
+                .hasLineCount(1);
+    }
+
+    @Test
+    void aServiceThatRunsButGetsNoCallsIsExplained() {
+        try (TestCluster other = new TestCluster("")) {
+            GossipDiscovery caller = other.start("cart", "");
+            GossipDiscovery stock = other.start("stock", "");
+            Instance instance = stock.registered().get(0);
+            TestCluster.await(
+                    () -> {
+                        NodeAccess.inspect(caller).reportUnreachable(stock.self(), instance);
+                        return !stock.diagnostics().unreachableInstances().isEmpty();
+                    });
+            Result unreachable = other.run("explain", "stock");
+            assertThat(unreachable.code()).isEqualTo(1);
+            assertThat(unreachable.out())
+                    .contains("A caller could not connect to stock-2 at 127.0.0.1:8002");
+
+            stock.register(instance.withStatus(InstanceStatus.DOWN));
+            TestCluster.await(
+                    () ->
+                            caller.route("stock").instances().isEmpty()
+                                    && stock.route("stock").instances().isEmpty());
+            Result down = other.run("explain", "stock");
+            assertThat(down.code()).isEqualTo(1);
+            assertThat(down.out())
+                    .startsWith("Nobody can call stock: 0 up")
+                    .containsPattern("stock-2 .* down .* no: it does not accept calls");
+        }
+    }
+}

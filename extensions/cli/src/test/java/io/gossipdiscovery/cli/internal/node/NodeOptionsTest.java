@@ -1,0 +1,52 @@
+package io.gossipdiscovery.cli.internal.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+
+import org.junit.jupiter.api.Test;
+
+import picocli.CommandLine;
+
+import java.util.List;
+import java.util.Map;
+
+class NodeOptionsTest {
+    private record Seeds(List<String> seeds, Map<String, String> environment)
+            implements SharedOptions {
+        @Override
+        public NodeConfig applyTo(NodeConfig preset) {
+            return preset;
+        }
+    }
+
+    private static NodeConfig config(List<String> seeds, String... options) {
+        return CommandLine.populateCommand(new NodeOptions(), options)
+                .config(new Seeds(seeds, Map.of()));
+    }
+
+    @Test
+    void withoutOptionsANodeLooksAtTheStartersPortsOnLoopback() {
+        NodeConfig config = config(List.of());
+
+        assertThat(config.bind()).isEqualTo(NodeConfig.local().bind().withPorts(7946, 7955));
+        assertThat(config.seeds()).hasSize(10).contains("127.0.0.1:7946", "127.0.0.1:7955");
+        assertThat(config.probe()).isEqualTo(NodeConfig.local().probe());
+    }
+
+    @Test
+    void beyondLoopbackANameOfSeedsGetsTheOwnPort() {
+        NodeConfig config =
+                config(
+                        List.of("dns:shop", "10.0.0.8"),
+                        "--bind=0.0.0.0",
+                        "--bind-port=7000",
+                        "--advertise=10.0.0.7",
+                        "--zone=a");
+
+        assertThat(config.seeds()).containsExactly("shop:7000", "10.0.0.8:7946");
+        assertThat(config.bind().advertisedAddress()).isEqualTo("10.0.0.7");
+        assertThat(config.labels()).containsEntry("zone", "a");
+        assertThat(config.probe()).isEqualTo(NodeConfig.lan().probe());
+    }
+}

@@ -1,0 +1,276 @@
+package io.gossipdiscovery;
+
+import io.gossipdiscovery.config.DisseminationMode;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.config.ProbeConfig;
+import io.gossipdiscovery.internal.shared.config.SecurityMode;
+import io.gossipdiscovery.internal.shared.config.SuspicionConfig;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The settings of a node in plain Java. A Spring application uses the properties below {@code
+ * gossip.discovery} instead.
+ *
+ * <pre>{@code
+ * GossipConfig config = GossipConfig.builder()
+ *         .cluster("shop")
+ *         .bind("0.0.0.0", 7946)
+ *         .seeds("10.0.0.8:7946", "10.0.0.9:7946")
+ *         .keyFile(Path.of("/etc/gossip/key"))
+ *         .build();
+ * }</pre>
+ *
+ * <p>Immutable. The result of {@link #toString} contains no key, so it is safe to log.
+ *
+ * @since 0.1.0
+ */
+public final class GossipConfig {
+
+    private final NodeConfig settings;
+
+    private GossipConfig(NodeConfig settings) {
+        this.settings = settings;
+    }
+
+    /** Returns a builder with the defaults: a node on any free loopback port, without seeds. */
+    public static Builder builder() {
+        return new Builder();
+    }
+
+    NodeConfig settings() {
+        return settings;
+    }
+
+    @Override
+    public String toString() {
+        return settings.toString();
+    }
+
+    /**
+     * Builds a {@link GossipConfig}. The methods can be called in any order. If a value is out of
+     * range, they throw an {@link IllegalArgumentException} that names the setting.
+     *
+     * <p>The default timings suit a cluster in one data center or across regions, and a later
+     * release may improve them. A builder is not thread-safe.
+     */
+    public static final class Builder {
+
+        private NodeConfig settings = NodeConfig.lan();
+
+        // These two groups have values that depend on each other, so only build() applies them.
+        private ProbeConfig probe = settings.probe();
+        private SuspicionConfig suspicion = settings.suspicion();
+
+        private Builder() {}
+
+        /**
+         * Sets the name of the cluster, which has 1 to 128 bytes. Nodes of other clusters are
+         * ignored. The default is {@code default}.
+         */
+        public Builder cluster(String name) {
+            settings = settings.cluster(name);
+            return this;
+        }
+
+        /**
+         * Sets where the node listens, for both UDP and TCP.
+         *
+         * @param address an IP address, or {@code 0.0.0.0} for all interfaces. Any address other
+         *     than loopback requires a {@linkplain #keys key}
+         * @param port the port, or 0 for any free port
+         */
+        public Builder bind(String address, int port) {
+            settings = settings.bind(address, port);
+            return this;
+        }
+
+        /**
+         * Sets where other nodes reach this one, for example behind NAT. By default, a node that
+         * listens on all interfaces advertises the address from which it reaches its seeds.
+         *
+         * @param address an IP address
+         * @param port the port, or 0 for the one that the node listens on
+         */
+        public Builder advertise(String address, int port) {
+            settings =
+                    settings.bind(it -> it.withAdvertisedAddress(address).withAdvertisedPort(port));
+            return this;
+        }
+
+        /**
+         * Sets the nodes through which this node joins the cluster. One seed that answers is
+         * enough, and the list may include the node itself.
+         *
+         * @param seeds each as {@code host:port}, {@code srv:name} or {@code file:path}. The node
+         *     resolves names and reads files periodically
+         */
+        public Builder seeds(String... seeds) {
+            settings = settings.seeds(seeds);
+            return this;
+        }
+
+        /**
+         * Sets facts about the node that all members can read, such as {@code zone} and {@code
+         * region}.
+         *
+         * @param labels at most 256 entries and 16 KiB
+         */
+        public Builder labels(Map<String, String> labels) {
+            settings = settings.labels(labels);
+            return this;
+        }
+
+        /**
+         * Encrypts and authenticates all traffic between nodes. The node encrypts with the first
+         * key and accepts all of them, which lets you rotate keys.
+         *
+         * @param keys each as 32 random bytes in Base64
+         */
+        public Builder keys(String... keys) {
+            settings = settings.security(it -> it.withKeys(List.of(keys)));
+            return this;
+        }
+
+        /**
+         * Reads the keys from a file with one key per line, and reloads the file when it changes.
+         * This cannot be combined with {@link #keys}.
+         */
+        public Builder keyFile(Path file) {
+            settings = settings.security(it -> it.withKeyFile(file.toString()));
+            return this;
+        }
+
+        /**
+         * Lets the node listen beyond loopback without a key. Anyone who reaches its port can then
+         * register any service. This cannot be combined with a key.
+         */
+        public Builder withoutEncryption() {
+            settings = settings.security(it -> it.withMode(SecurityMode.NONE));
+            return this;
+        }
+
+        /**
+         * Sets the number of random members that get updates in each gossip round, from 1 to 16.
+         */
+        public Builder fanOut(int members) {
+            settings = settings.dissemination(it -> it.withFanOut(members));
+            return this;
+        }
+
+        /** Sets whether the node pushes updates, pulls them, or does both, which is the default. */
+        public Builder disseminationMode(DisseminationMode mode) {
+            settings = settings.dissemination(it -> it.withMode(mode));
+            return this;
+        }
+
+        /** Sets the time between two gossip rounds, from 10 ms to 10 s. */
+        public Builder disseminationInterval(Duration interval) {
+            settings = settings.dissemination(it -> it.withInterval(interval));
+            return this;
+        }
+
+        /**
+         * Sets the maximum size of a UDP packet, from 512 to 1,400 bytes. Lower it for a network
+         * with a small MTU.
+         */
+        public Builder packetBytes(int bytes) {
+            settings = settings.dissemination(it -> it.withPacketBytes(bytes));
+            return this;
+        }
+
+        /**
+         * Sets the rate above which the node delays updates, at least 16,384 bytes per second.
+         * Probes are never delayed.
+         */
+        public Builder bytesPerSecond(int bytes) {
+            settings = settings.dissemination(it -> it.withBytesPerSecond(bytes));
+            return this;
+        }
+
+        /**
+         * Sets the minimum time between two anti-entropy exchanges that this node starts, from 50
+         * ms to 10 min.
+         */
+        public Builder syncInterval(Duration interval) {
+            settings = settings.sync(it -> it.withInterval(interval));
+            return this;
+        }
+
+        /**
+         * Sets the time between two probes of the failure detector (SWIM §3.1), from 100 ms to 1
+         * min.
+         */
+        public Builder probeInterval(Duration interval) {
+            probe = probe.withInterval(interval);
+            return this;
+        }
+
+        /**
+         * Sets the minimum time to wait for the reply to a ping, from 10 ms to a third of the probe
+         * interval. On a slow network, the node waits longer by itself.
+         */
+        public Builder probeTimeout(Duration timeout) {
+            probe = probe.withTimeout(timeout);
+            return this;
+        }
+
+        /**
+         * Sets the number of idle TCP connections to other nodes, from 0 to 16. They close when a
+         * process ends, which reveals a crash immediately.
+         */
+        public Builder lifelines(int connections) {
+            probe = probe.withLifelines(connections);
+            return this;
+        }
+
+        /**
+         * Sets the time that a suspect has to reply once enough nodes suspect it (Lifeguard §IV-B),
+         * from 100 ms to 5 min. It should cover an ordinary pause of the JVM.
+         */
+        public Builder suspicionMinimum(Duration timeout) {
+            suspicion = suspicion.withMinimum(timeout);
+            return this;
+        }
+
+        /**
+         * Sets how many other nodes must confirm a suspicion before {@link #suspicionMinimum}
+         * applies, from 0 to 16. With fewer confirmations, the suspect gets more time.
+         */
+        public Builder suspicionConfirmations(int nodes) {
+            suspicion = suspicion.withConfirmations(nodes);
+            return this;
+        }
+
+        /**
+         * Sets the time after which a member that accepts connections but does not reply, such as a
+         * paused process, is declared dead. It ranges from {@link #suspicionMinimum} to 1 h.
+         */
+        public Builder frozenTimeout(Duration timeout) {
+            suspicion = suspicion.withFrozenTimeout(timeout);
+            return this;
+        }
+
+        /**
+         * Sets how often a member may fail and return in quick succession before it counts as
+         * flapping, from 0 to 100. Callers prefer other instances to those of a flapping member. 0
+         * turns this off.
+         */
+        public Builder flapLimit(int failures) {
+            suspicion = suspicion.withFlapLimit(failures);
+            return this;
+        }
+
+        /**
+         * Returns the settings. Later changes to this builder do not affect them.
+         *
+         * @throws IllegalArgumentException if two timings contradict each other
+         */
+        public GossipConfig build() {
+            return new GossipConfig(settings.probe(probe).suspicion(suspicion));
+        }
+    }
+}

@@ -1,0 +1,188 @@
+package io.gossipdiscovery.internal.shared;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.NoRouteToHostException;
+import java.net.Proxy;
+import java.net.ProxySelector;
+import java.net.Socket;
+import java.net.SocketAddress;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * One attempt to connect to a TCP port, which sends nothing and uses no proxy. Not thread-safe.
+ *
+ * <p>Code on an event loop cannot wait for this class. It connects by itself, and lets {@link
+ * Result} interpret the outcome.
+ */
+public final class TcpProbe implements AutoCloseable {
+    /** The time for which a probe waits unless its caller has a reason for another one. */
+    public static final Duration USUAL_TIMEOUT = Duration.ofSeconds(1);
+
+    /** The number of probes in a row without a reply after which a port counts as down. */
+    public static final int MAX_SILENT = 3;
+
+    /** How a probe has ended. */
+    public enum Result {
+        /** A program listens on the port. */
+        ACCEPTED,
+
+        /**
+         * The machine has accepted the connection, but no program has reacted to it, as in a frozen
+         * process. Only {@link TcpProbe#ofProgram} tells this apart from {@link #ACCEPTED}.
+         */
+        STALLED,
+
+        /** The machine is there, but no program listens on the port. */
+        REFUSED,
+        /** The machine did not answer in time, or was not found. */
+        NO_REPLY,
+        /** This machine could not try, for example because it has no file descriptor left. */
+        LOCAL_ERROR;
+
+        /**
+         * Interprets an established connection. If nobody listens on a port of this machine, a
+         * socket may get that port and connect to itself.
+         */
+        public static Result ofConnection(SocketAddress local, SocketAddress remote) {
+            return Objects.equals(local, remote) ? REFUSED : ACCEPTED;
+        }
+
+        /**
+         * Interprets a failure by its type, because the operating system may translate its message.
+         */
+        public static Result ofFailure(Throwable cause) {
+            if (cause instanceof SocketTimeoutException
+                    || cause instanceof NoRouteToHostException
+                    || cause instanceof UnknownHostException) {
+                return NO_REPLY;
+            }
+            return cause instanceof ConnectException ? REFUSED : LOCAL_ERROR;
+        }
+    }
+
+    private final Socket socket = new Socket(Proxy.NO_PROXY);
+    private final Result result;
+    private @Nullable IOException failure;
+
+    /** Looks the host up and connects, which blocks. The caller must close the probe. */
+    public TcpProbe(String host, int port, Duration timeout) {
+        result = connect(new InetSocketAddress(host, port), timeout);
+    }
+
+    /** Connects, which blocks, and closes the connection at once. */
+    public static Result once(String host, int port, Duration timeout) {
+        try (TcpProbe probe = new TcpProbe(host, port, timeout)) {
+            return probe.result;
+        }
+    }
+
+    /** Does the same as {@link #once(String, int, Duration)} with the usual timeout. */
+    public static Result once(String host, int port) {
+        return once(host, port, USUAL_TIMEOUT);
+    }
+
+    /**
+     * Probes the port of an instance. If the JVM's settings send calls to it through a proxy, a
+     * direct connection would say nothing about it, so the result is a local error.
+     */
+    public static Result of(String host, int port, boolean isSecure, Duration timeout) {
+        return isBehindProxy(host, port, isSecure) ? Result.LOCAL_ERROR : once(host, port, timeout);
+    }
+
+    /**
+     * Does the same as {@link #of}, and then {@linkplain #awaitServer waits} until the program
+     * reacts. The timeout applies to each of the two steps.
+     */
+    public static Result ofProgram(String host, int port, boolean isSecure, Duration timeout) {
+        if (isBehindProxy(host, port, isSecure)) {
+            return Result.LOCAL_ERROR;
+        }
+        try (TcpProbe probe = new TcpProbe(host, port, timeout)) {
+            return probe.result != Result.ACCEPTED || probe.awaitServer((int) timeout.toMillis())
+                    ? probe.result
+                    : Result.STALLED;
+        }
+    }
+
+    /**
+     * Returns whether the settings of the JVM send HTTP requests for an address through a proxy.
+     */
+    public static boolean isBehindProxy(String host, int port, boolean isSecure) {
+        ProxySelector selector = ProxySelector.getDefault();
+        try {
+            URI url = new URI(isSecure ? "https" : "http", null, host, port, null, null, null);
+            return selector != null && !selector.select(url).contains(Proxy.NO_PROXY);
+        } catch (URISyntaxException | IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    private Result connect(InetSocketAddress address, Duration timeout) {
+        try {
+            socket.connect(address, (int) timeout.toMillis());
+            if (Result.ofConnection(socket.getLocalSocketAddress(), address) == Result.ACCEPTED) {
+                return Result.ACCEPTED;
+            }
+            socket.setSoLinger(true, 0); // frees the port for its program at once
+            socket.close();
+            failure = new ConnectException("Connection refused");
+        } catch (IOException e) {
+            failure = e;
+        }
+        return Result.ofFailure(failure);
+    }
+
+    /** Returns how the probe has ended. */
+    public Result result() {
+        return result;
+    }
+
+    /** Returns why the probe has failed, or empty if the port has accepted it. */
+    public Optional<IOException> failure() {
+        return Optional.ofNullable(failure);
+    }
+
+    /**
+     * Returns the socket, which is connected if the port has accepted it, for example to try a TLS
+     * handshake.
+     */
+    public Socket socket() {
+        return socket;
+    }
+
+    /**
+     * Closes this side, and waits until the server reacts. Otherwise the next probes would fill the
+     * queue of a busy server, which has only five places in Python.
+     *
+     * @return whether the server has closed or reset the connection, or has sent data, in time
+     */
+    public boolean awaitServer(int millis) {
+        try {
+            socket.shutdownOutput();
+            socket.setSoTimeout(millis);
+            socket.getInputStream().read();
+            return true;
+        } catch (IOException e) {
+            return !(e instanceof SocketTimeoutException);
+        }
+    }
+
+    @Override
+    public void close() {
+        try {
+            socket.close();
+        } catch (IOException e) {
+            // nothing was sent, so nothing is lost
+        }
+    }
+}

@@ -1,0 +1,121 @@
+package io.gossipdiscovery.internal.shared.config;
+
+import io.gossipdiscovery.config.DisseminationMode;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+
+/**
+ * How rumors (status and metadata updates) spread by gossip.
+ *
+ * <p>The {@code with} methods describe each value. If one is not allowed, they throw an {@link
+ * IllegalArgumentException} that names the setting.
+ */
+public record DisseminationConfig(
+        int fanOut,
+        Duration eagerDelay,
+        Duration interval,
+        int extraCopies,
+        int packetBytes,
+        DisseminationMode mode,
+        int bytesPerSecond) {
+
+    public DisseminationConfig {
+        Settings.checkBetween("dissemination.fan-out", fanOut, 1, 16);
+        Settings.checkBetween(
+                "dissemination.eager-delay", eagerDelay, Duration.ZERO, Duration.ofSeconds(1));
+        Settings.checkBetween(
+                "dissemination.interval", interval, Duration.ofMillis(10), Duration.ofSeconds(10));
+        Settings.checkBetween("dissemination.extra-copies", extraCopies, 1, 20);
+        Settings.checkBetween("dissemination.packet-bytes", packetBytes, 512, 1400);
+        Objects.requireNonNull(mode, "dissemination.mode");
+        Settings.checkBetween(
+                "dissemination.bytes-per-second", bytesPerSecond, 16 * 1024, Integer.MAX_VALUE);
+    }
+
+    /** Sets the number of random members that receive rumors in each round. 1 to 16. Default 3. */
+    public DisseminationConfig withFanOut(int fanOut) {
+        return new DisseminationConfig(
+                fanOut, eagerDelay, interval, extraCopies, packetBytes, mode, bytesPerSecond);
+    }
+
+    /**
+     * Sets the delay before the first round, which batches rumors into one packet. 0 to 1 s.
+     * Default 15 ms.
+     */
+    public DisseminationConfig withEagerDelay(Duration eagerDelay) {
+        return new DisseminationConfig(
+                fanOut, eagerDelay, interval, extraCopies, packetBytes, mode, bytesPerSecond);
+    }
+
+    /**
+     * Sets the time between later rounds. Rounds stop when no rumors are queued. 10 ms to 10 s.
+     * Default 100 ms.
+     */
+    public DisseminationConfig withInterval(Duration interval) {
+        return new DisseminationConfig(
+                fanOut, eagerDelay, interval, extraCopies, packetBytes, mode, bytesPerSecond);
+    }
+
+    /**
+     * Sets how many copies of a rumor each node sends in addition to ⌈ln n⌉, in a cluster of n
+     * nodes. It counts once for a suspicion or refutation, and twice for other rumors. 1 to 20.
+     * Default 3.
+     */
+    public DisseminationConfig withExtraCopies(int extraCopies) {
+        return new DisseminationConfig(
+                fanOut, eagerDelay, interval, extraCopies, packetBytes, mode, bytesPerSecond);
+    }
+
+    /**
+     * Sets the maximum size of a UDP packet in bytes. 512 to 1,400. Default 1,400, which fits
+     * Ethernet and tunnels.
+     */
+    public DisseminationConfig withPacketBytes(int packetBytes) {
+        return new DisseminationConfig(
+                fanOut, eagerDelay, interval, extraCopies, packetBytes, mode, bytesPerSecond);
+    }
+
+    /** Sets whether nodes push rumors, pull them, or both. Default push-pull. */
+    public DisseminationConfig withMode(DisseminationMode mode) {
+        return new DisseminationConfig(
+                fanOut, eagerDelay, interval, extraCopies, packetBytes, mode, bytesPerSecond);
+    }
+
+    /**
+     * Sets the maximum rate at which a node sends. Above it, gossip waits, but probes do not. At
+     * least 16,384. Default 256,000.
+     */
+    public DisseminationConfig withBytesPerSecond(int bytesPerSecond) {
+        return new DisseminationConfig(
+                fanOut, eagerDelay, interval, extraCopies, packetBytes, mode, bytesPerSecond);
+    }
+
+    /** Returns the values by the names of their settings. */
+    SortedMap<String, String> toMap() {
+        return Settings.toMap(
+                "dissemination",
+                Map.of(
+                        "fan-out",
+                        fanOut,
+                        "eager-delay",
+                        eagerDelay,
+                        "interval",
+                        interval,
+                        "extra-copies",
+                        extraCopies,
+                        "packet-bytes",
+                        packetBytes,
+                        "mode",
+                        mode,
+                        "bytes-per-second",
+                        bytesPerSecond));
+    }
+
+    @Override
+    public String toString() {
+        return toMap().toString();
+    }
+}

@@ -1,0 +1,71 @@
+package io.gossipdiscovery.internal.shared.config;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+
+/**
+ * Encryption of the packets between nodes. Its text contains no key, so it is safe to log.
+ *
+ * <p>The {@code with} methods describe each value. If one is not allowed, they throw an {@link
+ * IllegalArgumentException} that names the setting.
+ */
+public record SecurityConfig(SecurityMode mode, List<String> keys, String keyFile) {
+
+    public SecurityConfig {
+        Objects.requireNonNull(mode, "security.mode");
+        Objects.requireNonNull(keys, "security.key");
+        Objects.requireNonNull(keyFile, "security.key-file");
+        if (!keys.isEmpty() && !keyFile.isBlank()) {
+            throw new IllegalArgumentException(
+                    "security.key and security.key-file are both set: remove one");
+        }
+        if (mode == SecurityMode.NONE && !(keys.isEmpty() && keyFile.isBlank())) {
+            throw new IllegalArgumentException(
+                    "security.mode is none, but a key is set: remove one of them");
+        }
+        keys = List.copyOf(keys);
+    }
+
+    /**
+     * Sets whether a node without a key may use addresses other than loopback. Default {@code
+     * AUTO}. {@code NONE} allows no key.
+     */
+    public SecurityConfig withMode(SecurityMode mode) {
+        return new SecurityConfig(mode, keys, keyFile);
+    }
+
+    /**
+     * Sets the keys of the cluster, each as 32 random bytes in base64. The node encrypts with the
+     * first one and accepts all. If the list contains the word {@code plain}, the node also accepts
+     * packets that are not encrypted. If that word is first, the node sends without encryption.
+     * Default none.
+     */
+    public SecurityConfig withKeys(List<String> keys) {
+        return new SecurityConfig(mode, keys, keyFile);
+    }
+
+    /**
+     * Sets the path of a file with one key per line. Use it instead of {@link #withKeys}. The node
+     * reads the file again when it changes. Default empty, for no file.
+     */
+    public SecurityConfig withKeyFile(String keyFile) {
+        return new SecurityConfig(mode, keys, keyFile);
+    }
+
+    /** Returns whether a key or a key file is set. */
+    public boolean hasKey() {
+        return !keys.isEmpty() || !keyFile.isBlank();
+    }
+
+    /** Returns the values by the names of their settings. */
+    SortedMap<String, String> toMap() {
+        return Settings.toMap("security", Map.of("mode", mode, "has-key", hasKey()));
+    }
+
+    @Override
+    public String toString() {
+        return toMap().toString();
+    }
+}

@@ -1,0 +1,121 @@
+package io.gossipdiscovery.internal.shared.config;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.SortedMap;
+
+/**
+ * Timeouts after which a suspected member is declared dead (Lifeguard §IV-B).
+ *
+ * <p>The {@code with} methods describe each value. If one is not allowed, they throw an {@link
+ * IllegalArgumentException} that names the setting.
+ */
+public record SuspicionConfig(
+        Duration minimum,
+        int maximumFactor,
+        int confirmations,
+        Duration frozenTimeout,
+        Duration isolationTimeout,
+        int flapLimit) {
+
+    public SuspicionConfig {
+        Settings.checkBetween(
+                "suspicion.minimum", minimum, Duration.ofMillis(100), Duration.ofMinutes(5));
+        Settings.checkBetween("suspicion.maximum-factor", maximumFactor, 1, 20);
+        Settings.checkBetween("suspicion.confirmations", confirmations, 0, 16);
+        Settings.checkBetween(
+                "suspicion.frozen-timeout",
+                frozenTimeout,
+                Duration.ofMillis(100),
+                Duration.ofHours(1));
+        Settings.checkBetween(
+                "suspicion.isolation-timeout",
+                isolationTimeout,
+                Duration.ofSeconds(1),
+                Duration.ofDays(1));
+        Settings.checkBetween("suspicion.flap-limit", flapLimit, 0, 100);
+    }
+
+    /**
+     * Sets the timeout after enough other nodes have confirmed the suspicion. It should cover a
+     * gossip round trip to the suspect and an ordinary JVM pause. 100 ms to 5 min. Default 2 s.
+     */
+    public SuspicionConfig withMinimum(Duration minimum) {
+        return new SuspicionConfig(
+                minimum, maximumFactor, confirmations, frozenTimeout, isolationTimeout, flapLimit);
+    }
+
+    /** Sets the timeout without confirmations, as a multiple of the minimum. 1 to 20. Default 3. */
+    public SuspicionConfig withMaximumFactor(int maximumFactor) {
+        return new SuspicionConfig(
+                minimum, maximumFactor, confirmations, frozenTimeout, isolationTimeout, flapLimit);
+    }
+
+    /**
+     * Sets how many nodes, besides the first, must report the suspicion before the minimum applies.
+     * Small clusters need fewer. 0 to 16. Default 3.
+     */
+    public SuspicionConfig withConfirmations(int confirmations) {
+        return new SuspicionConfig(
+                minimum, maximumFactor, confirmations, frozenTimeout, isolationTimeout, flapLimit);
+    }
+
+    /**
+     * Sets the timeout for a suspect that accepts connections but does not reply. Such a process
+     * may only be paused. From the minimum to 1 h. Default 30 s.
+     */
+    public SuspicionConfig withFrozenTimeout(Duration frozenTimeout) {
+        return new SuspicionConfig(
+                minimum, maximumFactor, confirmations, frozenTimeout, isolationTimeout, flapLimit);
+    }
+
+    /**
+     * Sets how long a node that gets no replies assumes that its own network has failed. Meanwhile,
+     * it declares no member dead. 1 s to 1 day. Default 5 min.
+     */
+    public SuspicionConfig withIsolationTimeout(Duration isolationTimeout) {
+        return new SuspicionConfig(
+                minimum, maximumFactor, confirmations, frozenTimeout, isolationTimeout, flapLimit);
+    }
+
+    /**
+     * Sets the number of flaps after which callers avoid a member. A flap is a restart without a
+     * graceful leave, or a return after a pause or after being declared dead. The count starts
+     * again once the member has been running for a minute. Members on the same machine never count
+     * as flapping. 0 to 100. 0 turns this off. Default 3.
+     */
+    public SuspicionConfig withFlapLimit(int flapLimit) {
+        return new SuspicionConfig(
+                minimum, maximumFactor, confirmations, frozenTimeout, isolationTimeout, flapLimit);
+    }
+
+    /** Checks the settings that depend on each other. Until then, they may change in any order. */
+    void checkTogether() {
+        Settings.checkBetween(
+                "suspicion.frozen-timeout", frozenTimeout, minimum, Duration.ofHours(1));
+    }
+
+    /** Returns the values by the names of their settings. */
+    SortedMap<String, String> toMap() {
+        return Settings.toMap(
+                "suspicion",
+                Map.of(
+                        "minimum",
+                        minimum,
+                        "maximum-factor",
+                        maximumFactor,
+                        "confirmations",
+                        confirmations,
+                        "frozen-timeout",
+                        frozenTimeout,
+                        "isolation-timeout",
+                        isolationTimeout,
+                        "flap-limit",
+                        flapLimit));
+    }
+
+    @Override
+    public String toString() {
+        return toMap().toString();
+    }
+}

@@ -1,0 +1,92 @@
+package io.gossipdiscovery.internal.shared.config;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.SortedMap;
+
+/**
+ * How a node joins the cluster and synchronizes its view, which is everything it knows about the
+ * members.
+ *
+ * <p>The {@code with} methods describe each value. If one is not allowed, they throw an {@link
+ * IllegalArgumentException} that names the setting.
+ */
+public record SyncConfig(
+        Duration quiet,
+        Duration interval,
+        Duration joinInterval,
+        Duration rejoinInterval,
+        Duration forgetAfter) {
+
+    public SyncConfig {
+        Settings.checkBetween("sync.quiet", quiet, Duration.ofMillis(10), Duration.ofMinutes(1));
+        Settings.checkBetween(
+                "sync.interval", interval, Duration.ofMillis(50), Duration.ofMinutes(10));
+        Settings.checkBetween(
+                "sync.join-interval", joinInterval, Duration.ofMillis(100), Duration.ofMinutes(10));
+        Settings.checkBetween(
+                "sync.rejoin-interval",
+                rejoinInterval,
+                Duration.ofMillis(100),
+                Duration.ofMinutes(10));
+        Settings.checkBetween(
+                "sync.forget-after", forgetAfter, Duration.ofSeconds(10), Duration.ofDays(7));
+    }
+
+    /**
+     * Sets the time without new rumors before a node syncs with a peer whose view differs. It
+     * should exceed the time a rumor needs to spread. 10 ms to 1 min. Default 300 ms.
+     */
+    public SyncConfig withQuiet(Duration quiet) {
+        return new SyncConfig(quiet, interval, joinInterval, rejoinInterval, forgetAfter);
+    }
+
+    /** Sets the minimum time between two syncs that a node starts. 50 ms to 10 min. Default 1 s. */
+    public SyncConfig withInterval(Duration interval) {
+        return new SyncConfig(quiet, interval, joinInterval, rejoinInterval, forgetAfter);
+    }
+
+    /** Sets how often a node without peers asks its seeds. 100 ms to 10 min. Default 1 s. */
+    public SyncConfig withJoinInterval(Duration joinInterval) {
+        return new SyncConfig(quiet, interval, joinInterval, rejoinInterval, forgetAfter);
+    }
+
+    /**
+     * Sets how often a node with peers tries a seed or a dead member, to heal partitions. Large
+     * clusters wait longer. 100 ms to 10 min. Default 2 s.
+     */
+    public SyncConfig withRejoinInterval(Duration rejoinInterval) {
+        return new SyncConfig(quiet, interval, joinInterval, rejoinInterval, forgetAfter);
+    }
+
+    /**
+     * Sets how long dead members are remembered. For as long again, any node at the address of a
+     * dead member is taken for a part of this cluster. After that, only the same process is. 10 s
+     * to 7 days. Default 1 h.
+     */
+    public SyncConfig withForgetAfter(Duration forgetAfter) {
+        return new SyncConfig(quiet, interval, joinInterval, rejoinInterval, forgetAfter);
+    }
+
+    /** Returns the values by the names of their settings. */
+    SortedMap<String, String> toMap() {
+        return Settings.toMap(
+                "sync",
+                Map.of(
+                        "quiet",
+                        quiet,
+                        "interval",
+                        interval,
+                        "join-interval",
+                        joinInterval,
+                        "rejoin-interval",
+                        rejoinInterval,
+                        "forget-after",
+                        forgetAfter));
+    }
+
+    @Override
+    public String toString() {
+        return toMap().toString();
+    }
+}

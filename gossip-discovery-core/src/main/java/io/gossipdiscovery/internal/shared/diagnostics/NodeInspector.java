@@ -1,0 +1,78 @@
+package io.gossipdiscovery.internal.shared.diagnostics;
+
+import io.gossipdiscovery.diagnostics.Diagnostics;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.NodeId;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Adds to the public {@link Diagnostics} what the cluster page, the metrics and the bridge need to
+ * know about a node. Thread-safe, and no method blocks.
+ */
+public interface NodeInspector extends Diagnostics {
+
+    /** Returns the configuration that the node was started with. */
+    NodeConfig config();
+
+    /**
+     * Collects the versions and settings of all live members and reports the differences. The
+     * future completes on a thread of this node.
+     *
+     * @param timeout maximum time to wait for members that do not answer
+     * @throws IllegalStateException if this node has left or is closed
+     */
+    CompletableFuture<SettingsComparison> compareSettings(Duration timeout);
+
+    /**
+     * Tells {@code owner} that this application cannot connect to the instance, and returns at
+     * once. The owner then logs a warning, and lists it in its {@link #unreachableInstances}.
+     */
+    void reportUnreachable(NodeId owner, Instance instance);
+
+    /** Returns this node's key ids and the members that lag behind in a key rotation. */
+    EncryptionStatus encryption();
+
+    /** Explains why this node considers the member at an address alive, suspect or dead. */
+    Explanation explain(Address address);
+
+    /** Returns what happened in the last hour: up to 500 entries, oldest first. */
+    List<HistoryEntry> history();
+
+    /**
+     * Returns the instances that ended in the last hour and do not run again: up to 400, oldest
+     * first. Together with the catalog, they name the services that existed in that hour. At the
+     * limit, the services with the most ended instances lose their oldest. A node that started
+     * later knows only the ends that it was told. After a crash in a service, the stop of an
+     * instance that never was UP is left out, so a failed restart does not hide the crash.
+     */
+    List<EndedInstance> endedInstances();
+
+    /** Adds something that the application has observed to this node's {@link #history}. */
+    void addToHistory(HistoryEntry entry);
+
+    /** Returns this node's health, probe and traffic statistics for the last hour. */
+    NodeActivity activity();
+
+    /**
+     * Returns a counter that increases when the members, the catalog or {@link #history} change, or
+     * when a member's {@link Explanation#status} or {@link Explanation#agreement} does.
+     */
+    long changes();
+
+    /** Returns the last few nodes whose probes have arrived at this node's advertised address. */
+    List<Address> reachedBy();
+
+    /**
+     * Returns the CPU time that the event loop of this node has used. Returns zero if the node is
+     * closed, or if the JVM does not measure it.
+     */
+    Duration cpuTime();
+
+    /** Returns the latest lookup of each seed, in the order of the settings. */
+    List<SeedLookup> seeds();
+}

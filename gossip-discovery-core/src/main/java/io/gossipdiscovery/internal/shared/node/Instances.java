@@ -1,0 +1,81 @@
+package io.gossipdiscovery.internal.shared.node;
+
+import io.gossipdiscovery.internal.common.Limits;
+import io.gossipdiscovery.internal.swim.membership.HostRule;
+import io.gossipdiscovery.internal.swim.message.InstanceCodec;
+import io.gossipdiscovery.internal.swim.message.MetadataCodec;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.HeldInstance;
+import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.Instance;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Gives extensions the encoding, the size calculation and the validation that a node applies to
+ * instances, so that they need no copies of their own. All methods are thread-safe and do no I/O.
+ */
+public final class Instances {
+    /** The number of instances that one node can hold for others. */
+    public static final int MAX_HELD = Limits.HELD_INSTANCES;
+
+    /**
+     * The total {@linkplain #heldBytes size} at which a node holds no further instance, in bytes.
+     */
+    public static final int MAX_HELD_BYTES = Limits.FULL_HELD_BYTES;
+
+    /** The metadata entry in which a bridge keeps what else it knows about a Eureka client. */
+    public static final String EUREKA_METADATA = "_eureka";
+
+    private Instances() {}
+
+    /** Returns the bytes of an instance in the wire format, starting with their length. */
+    public static byte[] encode(Instance instance) {
+        return InstanceCodec.encode(instance);
+    }
+
+    /**
+     * Decodes a sequence of {@linkplain #encode encoded} instances. Skips the fields of later
+     * versions, and leaves out invalid instances.
+     *
+     * @param max the maximum number of instances to look at. Any bytes after them count as one
+     *     invalid instance
+     * @param dropped gets the reason for each instance that is left out
+     */
+    public static List<Instance> decodeAll(byte[] bytes, int max, Consumer<String> dropped) {
+        return InstanceCodec.decodeAll(bytes, max, dropped);
+    }
+
+    /**
+     * Returns how many bytes an instance counts against {@link #MAX_HELD_BYTES} when a node begins
+     * to hold it.
+     */
+    public static int heldBytes(Instance instance) {
+        return MetadataCodec.size(new HeldInstance(instance, Holding.ELSEWHERE, 1, false));
+    }
+
+    /**
+     * Returns why a node would refuse to register or hold an instance because of its hosts, or
+     * empty if it would not.
+     *
+     * @param node the address of that node
+     */
+    public static Optional<String> hostProblem(Instance instance, Address node) {
+        return HostRule.at(node).problem(instance);
+    }
+
+    /** Returns whether the node at an address would accept a text as the host of an instance. */
+    public static boolean isAllowedHost(String host, Address node) {
+        return HostRule.at(node).allows(host);
+    }
+
+    /**
+     * Returns whether a text is only a path, or an http or https URL with an {@linkplain
+     * #isAllowedHost allowed} host.
+     */
+    public static boolean isAllowedUrl(String url, Address node) {
+        return HostRule.at(node).allowsUrl(url);
+    }
+}

@@ -1,0 +1,129 @@
+package io.gossipdiscovery.internal.shared.node;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.internal.shared.diagnostics.EndedInstance;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.model.NodeId;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * An instance that monitoring should check: one that runs, whatever its status, or one that has
+ * crashed. If a crashed instance just left the list, no check would fail and nobody would be told.
+ *
+ * @param node the node that runs or holds the instance
+ * @param instance the instance as it was last announced
+ * @param nodeStatus DEAD after a crash, SUSPECT if the node does not reply, otherwise ALIVE
+ * @param isHeld whether the instance is another process than its node
+ */
+public record MonitoredInstance(
+        NodeId node, Instance instance, MemberStatus nodeStatus, boolean isHeld) {
+    /**
+     * How long a crashed instance is listed if its service has a running one. Otherwise it is
+     * listed for as long as the node remembers it.
+     */
+    static final Duration AFTER_CRASH = Duration.ofMinutes(15);
+
+    /**
+     * Returns the running instances of this site that have a port, and then the crashed ones. Does
+     * no I/O.
+     */
+    public static List<MonitoredInstance> list(GossipDiscovery node, Instant now) {
+        // A member may come back or crash while the members are read. Two reads miss neither.
+        List<EndedInstance> ended = new ArrayList<>(NodeAccess.inspect(node).endedInstances());
+        List<Member> members = node.members();
+        Catalog catalog = node.catalog();
+        ended.addAll(NodeAccess.inspect(node).endedInstances());
+        return list(members, catalog, ended, now);
+    }
+
+    /** Takes the ended instances with the oldest first. */
+    static List<MonitoredInstance> list(
+            List<Member> members, Catalog catalog, List<EndedInstance> ended, Instant now) {
+        List<MonitoredInstance> all = running(members, catalog);
+        Map<String, EndedInstance> lastAtAddress = new LinkedHashMap<>();
+        Map<String, Instant> lastOfService = new HashMap<>();
+        for (EndedInstance it : ended) {
+            lastAtAddress.put(address(it.instance()), it);
+            lastOfService.put(it.instance().key().service(), it.at());
+        }
+        for (MonitoredInstance it : all) {
+            lastAtAddress.remove(address(it.instance));
+            if (it.instance.status() != InstanceStatus.STARTING) {
+                lastOfService.remove(it.instance.key().service());
+            }
+        }
+        for (EndedInstance it : lastAtAddress.values()) {
+            boolean isLast = it.at().equals(lastOfService.get(it.instance().key().service()));
+            if (it.isCrash() && (isLast || it.at().isAfter(now.minus(AFTER_CRASH)))) {
+                all.add(new MonitoredInstance(it.node(), it.instance(), MemberStatus.DEAD, false));
+            }
+        }
+        all.removeIf(it -> it.instance.port() == 0);
+        return all;
+    }
+
+    private static List<MonitoredInstance> running(List<Member> members, Catalog catalog) {
+        List<MonitoredInstance> all = new ArrayList<>();
+        for (Member member : members) {
+            if (member.status().isLive()) {
+                MemberStatus status =
+                        member.isUnresponsive() ? MemberStatus.SUSPECT : MemberStatus.ALIVE;
+                member.instances()
+                        .forEach(
+                                it ->
+                                        all.add(
+                                                new MonitoredInstance(
+                                                        member.id(), it, status, false)));
+            }
+        }
+        for (String service : catalog.services()) {
+            for (CatalogEntry it : catalog.all(service)) {
+                if (it.isHeld() && it.site().isEmpty()) {
+                    all.add(new MonitoredInstance(it.node(), it.instance(), it.status(), true));
+                }
+            }
+        }
+        return all;
+    }
+
+    /** Returns whether the instance names the port of an actuator. */
+    boolean hasActuator() {
+        return instance.metadata().containsKey(PrometheusTargets.PORT);
+    }
+
+    /**
+     * Returns whether monitoring can expect to reach the instance by HTTP. A held instance without
+     * an actuator may be a database.
+     */
+    public boolean isCheckable() {
+        return !isHeld || hasActuator();
+    }
+
+    /** Returns whether the instance has ended without an orderly stop. */
+    public boolean hasCrashed() {
+        return nodeStatus == MemberStatus.DEAD;
+    }
+
+    /** Returns DEAD, SUSPECT, or the status that the instance has announced. */
+    public String status() {
+        return nodeStatus == MemberStatus.ALIVE ? instance.status().name() : nodeStatus.name();
+    }
+
+    /** Applications in one servlet container differ only in their paths. */
+    private static String address(Instance instance) {
+        String path = instance.metadata().get(PrometheusTargets.PATH);
+        return instance.host() + " " + instance.port() + " " + path;
+    }
+}

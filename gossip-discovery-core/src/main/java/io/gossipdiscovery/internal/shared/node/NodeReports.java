@@ -1,0 +1,59 @@
+package io.gossipdiscovery.internal.shared.node;
+
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.internal.catalog.MemberCatalog;
+import io.gossipdiscovery.internal.history.SettingsLines;
+import io.gossipdiscovery.internal.history.StepText;
+import io.gossipdiscovery.internal.metrics.Counters;
+import io.gossipdiscovery.internal.shared.diagnostics.SettingsComparison;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.Member;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Interprets what nodes report, for code that has no running node, such as the command line. All
+ * methods are thread-safe and do no I/O.
+ */
+public final class NodeReports {
+    /** A catalog without services. */
+    public static final Catalog EMPTY_CATALOG = MemberCatalog.EMPTY;
+
+    private NodeReports() {}
+
+    /** Returns the catalog that a node with these members would have. */
+    public static Catalog catalogOf(List<Member> members) {
+        return MemberCatalog.of(members);
+    }
+
+    /**
+     * Finds the settings that differ between members.
+     *
+     * @param answers the lines in which each member states its settings, by its address
+     * @param missing the live members that did not answer
+     */
+    public static SettingsComparison compareSettings(
+            Map<String, List<String>> answers, List<String> missing) {
+        return SettingsLines.compare(answers, missing);
+    }
+
+    /** Returns the line in which a node states that a caller could not connect to its instance. */
+    public static String unreachableLine(Instance instance) {
+        return SettingsLines.unreachable(instance);
+    }
+
+    /** Returns whether a line of a member's history says that another process has replaced it. */
+    public static boolean isRestart(String historyLine) {
+        return historyLine.endsWith(StepText.RESTARTED);
+    }
+
+    /**
+     * Returns the names of all {@linkplain io.gossipdiscovery.diagnostics.Diagnostics#counters
+     * counters} of a node.
+     */
+    public static Set<String> counterNames() {
+        return new Counters().snapshot().keySet();
+    }
+}

@@ -1,0 +1,126 @@
+package io.gossipdiscovery.routing;
+
+import io.gossipdiscovery.annotation.UnstableApi;
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.Site;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * The calls to a service that go to other sites. Immutable.
+ *
+ * <p>If this site has no instance to call, the first other site that has some gets the calls. If it
+ * has fewer than the service {@linkplain Site#MIN_INSTANCES needs}, one instance of another site
+ * stands in for each missing one. So with one of six back, that one gets a sixth of the calls.
+ *
+ * @param here number of instances of this site that get calls
+ * @param needed number of instances that the service needs here; 1 if no instance here says so
+ * @param shares the part of all calls that each other site gets, above 0 and up to 1, in the order
+ *     of failover. Not empty
+ * @since 0.1.0
+ */
+@UnstableApi
+public record Failover(int here, int needed, Map<String, Double> shares) {
+    /** Maximum number of instances that a service can need. A higher number counts as this one. */
+    private static final int MAX_NEEDED = 1000;
+
+    /** Copies the shares. */
+    public Failover {
+        shares = Collections.unmodifiableMap(new LinkedHashMap<>(shares));
+    }
+
+    /** Returns the state in English for people, such as "2 of 6 here, 67 % of calls go to us". */
+    public String text() {
+        if (here == 0) {
+            return "none here, all calls go to " + String.join(" and ", shares.keySet());
+        }
+        String cause = here < needed ? here + " of " + needed + " here, " : here + " here, but ";
+        return shares.entrySet().stream()
+                .map(
+                        it ->
+                                Math.max(1, Math.round(100 * it.getValue()))
+                                        + " % of calls go to "
+                                        + it.getKey())
+                .collect(Collectors.joining(", ", cause, ""));
+    }
+
+    /** Returns the number of instances that a service needs, from the word of its local ones. */
+    static int needed(List<CatalogEntry> local) {
+        return local.stream().mapToInt(Failover::minInstances).max().orElse(1);
+    }
+
+    /**
+     * Returns the list for a client that knows no priorities, and gives each element an equal part
+     * of the calls. That is the first level, and standby instances in place of missing ones. Such a
+     * list cannot give a site a percentage, so it has a drained site only if nothing better is
+     * there.
+     */
+    static <E> List<E> select(
+            List<E> all,
+            Function<E, Candidate<?>> candidate,
+            Function<E, Target> target,
+            int needed) {
+        int weight =
+                all.stream()
+                        .map(candidate)
+                        .filter(it -> it.priority() != Priority.LAST_RESORT)
+                        .mapToInt(Candidate::siteWeight)
+                        .max()
+                        .orElse(0);
+        List<List<E>> levels =
+                Level.split(
+                        all.stream()
+                                .filter(it -> candidate.apply(it).siteWeight() >= weight)
+                                .toList(),
+                        candidate);
+        if (levels.isEmpty()) {
+            return List.of();
+        }
+        List<E> called = new ArrayList<>(levels.get(0));
+        if (!candidate.apply(called.get(0)).site().isEmpty()) {
+            // Nothing is here, so an ingress need not be listed several times to get its share.
+            Set<Target> seen = new HashSet<>();
+            called.removeIf(it -> !seen.add(target.apply(it)));
+            return called;
+        }
+        levels.stream()
+                .skip(1)
+                .flatMap(List::stream)
+                .filter(it -> candidate.apply(it).priority() == Priority.STANDBY)
+                .limit(Math.max(0, needed - called.size()))
+                .forEach(called::add);
+        return called;
+    }
+
+    /** Returns empty if all candidates are local. */
+    static Optional<Failover> of(List<Candidate<CatalogEntry>> called, int needed) {
+        Map<String, Double> shares = new LinkedHashMap<>();
+        called.forEach(it -> shares.merge(it.site(), 1.0, Double::sum));
+        int here = shares.getOrDefault("", 0.0).intValue();
+        shares.remove("");
+        shares.replaceAll((site, count) -> count / called.size());
+        return shares.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Failover(here, needed, shares));
+    }
+
+    /**
+     * Returns how many instances an entry says that its service needs, or 1 if it is missing or
+     * invalid.
+     */
+    private static int minInstances(CatalogEntry entry) {
+        String text = entry.instance().metadata().get(Site.MIN_INSTANCES);
+        return text != null && text.matches("[1-9][0-9]{0,8}")
+                ? Math.min(MAX_NEEDED, Integer.parseInt(text))
+                : 1;
+    }
+}

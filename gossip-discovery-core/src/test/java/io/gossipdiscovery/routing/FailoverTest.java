@@ -1,0 +1,397 @@
+package io.gossipdiscovery.routing;
+
+import static io.gossipdiscovery.internal.catalog.Sites.imports;
+import static io.gossipdiscovery.internal.catalog.Sites.link;
+import static io.gossipdiscovery.model.SiteLink.State.DISCONNECTED;
+import static io.gossipdiscovery.model.SiteLink.State.LINKED;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.gossipdiscovery.catalog.Site;
+import io.gossipdiscovery.internal.catalog.Sites;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.model.SiteLink;
+import io.gossipdiscovery.routing.Route.Reason;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+class FailoverTest {
+    private static final long MILLI = 1_000_000;
+    private static final int LINK_NODE = 2;
+    private static final int LOCAL_NODE = 3;
+
+    private final Sites eu = new Sites(1);
+    private final Router router = Router.create();
+    private final Caller<Instance> caller = Caller.create(Target::of, new Random(1)::nextDouble);
+    private long now;
+
+    @Test
+    void oneLocalInstanceIsEnoughByDefault() {
+        linkBoth(LINKED, LINKED);
+        eu.run(LOCAL_NODE, local(1));
+
+        assertThat(hosts()).containsExactly("eu-1");
+        assertThat(route().failover()).isEmpty();
+        assertThat(route().leftOut()).isEmpty();
+        assertThat(route().remoteLeftOut().values()).hasSize(4).containsOnly(Reason.STANDBY);
+    }
+
+    @Test
+    void withoutLocalInstancesTheFirstLinkedSiteGetsAllCalls() {
+        linkBoth(LINKED, LINKED);
+        assertThat(hosts()).containsExactlyInAnyOrder("us-1", "us-2");
+        assertThat(route().instances()).allMatch(it -> it.service().equals("orders"));
+        assertThat(route().failover().orElseThrow().text())
+                .isEqualTo("none here, all calls go to us");
+        assertThat(route().isFallback()).isFalse();
+        assertThat(router.withoutFailover().route(eu.catalog(), "orders").entries()).isEmpty();
+        assertThat(router.route(eu.catalog(), "orders--eu").entries()).isEmpty();
+
+        linkBoth(DISCONNECTED, LINKED);
+        assertThat(hosts()).containsExactlyInAnyOrder("ap-1", "ap-2");
+        assertThat(route().remoteLeftOut().values()).containsOnly(Reason.SITE_DISCONNECTED);
+
+        linkBoth(DISCONNECTED, DISCONNECTED);
+        assertThat(hosts()).containsExactlyInAnyOrder("us-1", "us-2");
+        assertThat(route().isFallback()).isTrue();
+    }
+
+    @Test
+    void aLinkedSiteIsBetterThanADoubtfulLocalInstanceAndASilentOneIsWorse() {
+        List<Runnable> doubts =
+                List.of(
+                        () -> eu.setStatus(LOCAL_NODE, MemberStatus.SUSPECT),
+                        () -> eu.run(LOCAL_NODE, local(1).withStatus(InstanceStatus.DRAINING)));
+        for (Runnable doubt : doubts) {
+            eu.run(LOCAL_NODE, local(1));
+            doubt.run();
+
+            linkBoth(LINKED, LINKED);
+            assertThat(hosts()).containsExactlyInAnyOrder("us-1", "us-2");
+            linkBoth(DISCONNECTED, DISCONNECTED);
+            assertThat(hosts()).containsExactly("eu-1");
+        }
+    }
+
+    @Test
+    void callsLeaveWhenTheLastLocalInstanceRefusesAndReturnWhenItConnects() {
+        linkBoth(LINKED, LINKED);
+        eu.run(LOCAL_NODE, local(1));
+
+        refuse("eu");
+        assertThat(calledHosts()).containsOnly("us-1", "us-2");
+        assertThat(explained().leftOut().values()).containsExactly(Reason.EJECTED);
+
+        now += 1000 * MILLI;
+        check(host -> false);
+        now += 20_000 * MILLI;
+        assertThat(calledHosts()).containsOnly("eu-1");
+    }
+
+    @Test
+    void aSiteThatThisCallerCannotReachIsSkipped() {
+        linkBoth(LINKED, LINKED);
+
+        refuse("us");
+        assertThat(calledHosts()).containsOnly("ap-1", "ap-2");
+
+        refuse("ap");
+        assertThat(explained().instances()).extracting(Instance::host).containsOnly("us-1", "us-2");
+        assertThat(explained().isFallback()).isTrue();
+    }
+
+    @Test
+    void aRemoteInstanceReturnsAfterACheckAndNotByACallThatMayFail() {
+        eu.hold(LINK_NODE, imports("us", 4), link("us", LINKED));
+        runOfSix(2);
+        refuse("us");
+
+        now += 120_000 * MILLI;
+        assertThat(calledHosts()).containsOnly("eu-1", "eu-2");
+
+        check(host -> false);
+        now += 20_000 * MILLI;
+        assertThat(explained().instances()).hasSize(6);
+    }
+
+    @Test
+    void aCallerExplainsThatErrorsHaveMovedItsCalls() {
+        linkBoth(LINKED, LINKED);
+        eu.run(LOCAL_NODE, local(1));
+
+        call(50, host -> 5, host -> host.startsWith("eu"));
+
+        assertThat(explained().leftOut().values()).containsExactly(Reason.FAILING);
+        assertThat(explained().failover().orElseThrow().shares()).isEqualTo(Map.of("us", 1.0));
+    }
+
+    @Test
+    void aFilterAlsoHoldsForOtherSites() {
+        linkBoth(LINKED, LINKED);
+        Router filtered = router.withFilter(it -> !it.host().startsWith("us"));
+
+        assertThat(filtered.route(eu.catalog(), "orders").failover().orElseThrow().shares())
+                .containsOnlyKeys("ap");
+    }
+
+    @Test
+    void aRemoteInstanceStandsInForOneLocalInstanceAtMost() {
+        linkBoth(LINKED, LINKED);
+        runOfSix(1);
+        assertThat(route().failover().orElseThrow().shares())
+                .isEqualTo(Map.of("us", 0.4, "ap", 0.4));
+
+        runOfSix(3);
+        assertThat(route().failover().orElseThrow().text())
+                .isEqualTo("3 of 6 here, 33 % of calls go to us, 17 % of calls go to ap");
+
+        runOfSix(6);
+        assertThat(route().failover()).isEmpty();
+    }
+
+    @Test
+    void nothingSpillsToASilentSite() {
+        linkBoth(DISCONNECTED, DISCONNECTED);
+        runOfSix(2);
+
+        assertThat(hosts()).containsExactly("eu-1", "eu-2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0", "-6", "six", "", "99999999999"})
+    void anInvalidMinimumCountsAsOne(String minimum) {
+        linkBoth(LINKED, LINKED);
+        eu.run(LOCAL_NODE, local(1).withMetadata(Map.of(Site.MIN_INSTANCES, minimum)));
+
+        assertThat(hosts()).containsExactly("eu-1");
+    }
+
+    @Test
+    void anotherSiteCannotDrawCallsByItsMetadata() {
+        var greedy = Map.of(Site.MIN_INSTANCES, "500");
+        eu.hold(
+                LINK_NODE,
+                List.of(
+                        imports("us", 1)
+                                .get(0)
+                                .withMetadata(greedy)
+                                .withRemote(new Instance.Remote("us", true, true, 500))),
+                link("us", LINKED));
+        eu.run(LOCAL_NODE, local(1));
+
+        assertThat(hosts()).containsExactly("eu-1");
+    }
+
+    @Test
+    void callersSpreadOverAllRemoteInstances() {
+        Map<String, Integer> callers = new HashMap<>();
+        for (int self = 10; self < 210; self++) {
+            Sites caller = new Sites(self);
+            caller.hold(LINK_NODE, imports("us", 10), link("us", LINKED));
+            caller.run(LOCAL_NODE, ofSix(4));
+            router.route(caller.catalog(), "orders").instances().stream()
+                    .filter(it -> it.host().startsWith("us"))
+                    .forEach(it -> callers.merge(it.host(), 1, Integer::sum));
+        }
+
+        assertThat(callers.values()).hasSize(10).allMatch(it -> it > 20 && it < 60);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5})
+    void aDistantSiteGetsItsShareAlthoughItIsSlow(int here) {
+        Instance ingress =
+                imports("us", 1).get(0).withRemote(new Instance.Remote("us", true, true, 9));
+        for (List<Instance> there : List.of(imports("us", 9), List.of(ingress))) {
+            eu.hold(LINK_NODE, there, link("us", LINKED));
+            runOfSix(here);
+            assertThat(route().instances())
+                    .extracting(Instance::key)
+                    .hasSize(6)
+                    .doesNotHaveDuplicates();
+
+            List<String> called = call(300, host -> host.startsWith("us") ? 85 : 5, host -> false);
+
+            assertThat(share(called, "us")).isCloseTo((6 - here) / 6.0, within(0.01));
+        }
+    }
+
+    @Test
+    void aSlowInstanceIsComparedWithThoseOfItsOwnSite() {
+        eu.hold(LINK_NODE, imports("us", 4), link("us", LINKED));
+        runOfSix(2);
+        ToIntFunction<String> usual = host -> host.startsWith("us") ? 85 : 5;
+        call(2000, usual, host -> false);
+
+        List<String> called =
+                call(
+                        1000,
+                        host -> host.equals("us-1") ? 600 : usual.applyAsInt(host),
+                        host -> false);
+
+        assertThat(share(called, "eu")).isCloseTo(1 / 3.0, within(0.01));
+        assertThat(share(called, "us-1")).isLessThan(0.05);
+    }
+
+    @Test
+    void aSiteWhoseAnswersAreErrorsGetsFewCallsUntilItRecovers() {
+        eu.hold(LINK_NODE, imports("us", 3), link("us", LINKED));
+        runOfSix(3);
+        call(100, host -> 5, host -> host.startsWith("us"));
+        assertThat(share(call(500, host -> 5, host -> host.startsWith("us")), "us"))
+                .isLessThan(0.03);
+
+        call(5000, host -> 5, host -> false);
+
+        assertThat(share(call(500, host -> 5, host -> false), "us")).isCloseTo(0.5, within(0.02));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 5, 30, 99})
+    void aDrainedSitePassesTheRestOfItsCallsToTheNextOne(int weight) {
+        linkWithWeights(weight, 100);
+
+        List<String> called = call(2000, host -> 5, host -> false);
+
+        assertThat(share(called, "us")).isCloseTo(weight / 100.0, within(0.02));
+        assertThat(hosts()).as("a plain list").containsExactlyInAnyOrder("ap-1", "ap-2");
+    }
+
+    @Test
+    void withoutAnotherSiteTheLocalInstancesTakeTheRest() {
+        linkWithWeights(50, 0);
+        runOfSix(4);
+
+        List<String> called = call(3000, host -> 5, host -> false);
+
+        assertThat(share(called, "us")).isCloseTo(2 / 6.0 / 2, within(0.02));
+        assertThat(share(called, "ap")).isZero();
+    }
+
+    @Test
+    void aDrainedSiteGetsTheCallsThatNobodyElseCanTake() {
+        linkWithWeights(10, 0);
+        assertThat(share(calledHosts(), "us")).isEqualTo(1);
+
+        linkWithWeights(0, 0);
+        assertThat(share(calledHosts(), "us")).isEqualTo(1);
+        assertThat(route().isFallback()).isTrue();
+        assertThat(route().remoteLeftOut().values()).containsOnly(Reason.SITE_DRAINED);
+    }
+
+    @Test
+    void aDrainedSiteKeepsItsCallsIfTheNextOneFails() {
+        linkWithWeights(10, 100);
+
+        call(200, host -> 5, host -> host.startsWith("ap"));
+
+        assertThat(share(call(1000, host -> 5, host -> host.startsWith("ap")), "us"))
+                .isGreaterThan(0.98);
+    }
+
+    private void linkWithWeights(int us, int ap) {
+        List<Instance> all = new ArrayList<>();
+        for (Instance.Remote site :
+                List.of(
+                        new Instance.Remote("ap", true, true, 0, ap),
+                        new Instance.Remote("us", true, true, 0, us))) {
+            imports(site.site(), 2).forEach(it -> all.add(it.withRemote(site)));
+        }
+        eu.hold(LINK_NODE, all, link("us", LINKED), link("ap", LINKED));
+    }
+
+    /** Makes one call after the other, and returns the hosts. */
+    private List<String> call(int count, ToIntFunction<String> millis, Predicate<String> fails) {
+        List<String> hosts = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            update();
+            Call<Instance> call = caller.pick(List.of(), now).orElseThrow();
+            Instance chosen = call.instance();
+            now += millis.applyAsInt(chosen.host()) * MILLI;
+            call.end(fails.test(chosen.host()) ? Outcome.ERROR : Outcome.SUCCESS, now);
+            hosts.add(chosen.host());
+        }
+        return hosts;
+    }
+
+    private List<String> calledHosts() {
+        return call(50, host -> 5, host -> false);
+    }
+
+    /** Lets a call and its check fail for each instance of a site. */
+    private void refuse(String site) {
+        update();
+        for (Instance instance : caller.offer(Offer.ALL, now)) {
+            if (instance.host().startsWith(site)) {
+                caller.start(instance, now).end(ConnectionFailure.REFUSED, now);
+            }
+        }
+        check(host -> host.startsWith(site));
+    }
+
+    private void check(Predicate<String> refuses) {
+        for (Caller.Check check : caller.startChecks(now)) {
+            Optional<ConnectionFailure> failure =
+                    Optional.of(ConnectionFailure.REFUSED)
+                            .filter(it -> refuses.test(check.target().host()));
+            caller.checked(check, failure, now);
+        }
+    }
+
+    private void update() {
+        caller.update(route().candidates(it -> it), route().needed(), now);
+    }
+
+    private Route explained() {
+        update();
+        return caller.explain(route(), now);
+    }
+
+    private static double share(List<String> hosts, String prefix) {
+        return hosts.stream().filter(it -> it.startsWith(prefix)).count() / (double) hosts.size();
+    }
+
+    private void linkBoth(SiteLink.State us, SiteLink.State ap) {
+        List<Instance> all =
+                Stream.concat(imports("ap", 2).stream(), imports("us", 2).stream()).toList();
+        eu.hold(LINK_NODE, all, link("us", us), link("ap", ap));
+    }
+
+    private void runOfSix(int count) {
+        eu.run(LOCAL_NODE, ofSix(count));
+    }
+
+    private static Instance[] ofSix(int count) {
+        return IntStream.rangeClosed(1, count)
+                .mapToObj(i -> local(i).withMetadata(Map.of(Site.MIN_INSTANCES, "6")))
+                .toArray(Instance[]::new);
+    }
+
+    private static Instance local(int number) {
+        return Instance.of("orders", "orders-" + number, "eu-" + number, 8080);
+    }
+
+    private Route route() {
+        return router.route(eu.catalog(), "orders");
+    }
+
+    private List<String> hosts() {
+        return route().instances().stream().map(Instance::host).toList();
+    }
+}

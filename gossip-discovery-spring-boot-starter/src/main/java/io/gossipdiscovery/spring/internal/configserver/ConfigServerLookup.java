@@ -1,0 +1,157 @@
+package io.gossipdiscovery.spring.internal.configserver;
+
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.internal.shared.client.NodeClient;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.routing.Router;
+import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
+import io.gossipdiscovery.spring.internal.node.ConfigMapping;
+import io.gossipdiscovery.spring.internal.node.FirstView;
+import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.node.GossipNode;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.config.client.ConfigServerInstanceProvider;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.event.ContextRefreshedEvent;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Answers the Config client's question for its servers. While the application starts, it reads the
+ * catalog of a seed without joining. Later, it asks the application's discovery client.
+ */
+public final class ConfigServerLookup
+        implements ConfigServerInstanceProvider.Function,
+                ApplicationListener<ContextRefreshedEvent> {
+    /**
+     * The nodes of applications that have started. A refresh makes a new bootstrap context, which
+     * has no other way to its application, and the seeds may be gone by then.
+     */
+    private static final Set<GossipNode> NODES =
+            Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
+    /** The pause before the seeds are asked again, if none has answered. */
+    private static final long RETRY_NANOS = 200_000_000L;
+
+    private final AtomicLong waitedNanos = new AtomicLong();
+    private final Supplier<GossipDiscoveryProperties> settings;
+    private final Function<String, List<ServiceInstance>> otherRegistry;
+    private volatile @Nullable ApplicationContext application;
+    private volatile List<ServiceInstance> last = List.of();
+
+    /**
+     * Creates the lookup for one application.
+     *
+     * @param settings returns the local settings, without those from the Config Server
+     * @param otherRegistry is asked first, so that a migrating application starts as it did before
+     */
+    public ConfigServerLookup(
+            Supplier<GossipDiscoveryProperties> settings,
+            Function<String, List<ServiceInstance>> otherRegistry) {
+        this.settings = settings;
+        this.otherRegistry = otherRegistry;
+    }
+
+    @Override
+    public void onApplicationEvent(ContextRefreshedEvent event) {
+        ApplicationContext context = event.getApplicationContext();
+        if (application == null && context.getBeanNamesForType(GossipNode.class).length > 0) {
+            application = context;
+            NODES.add(context.getBean(GossipNode.class));
+        }
+    }
+
+    /**
+     * If all servers are gone, returns the last ones, which the Config client would keep anyway.
+     */
+    @Override
+    public List<ServiceInstance> apply(String service) {
+        ApplicationContext context = application;
+        DiscoveryClient client =
+                context == null
+                        ? null
+                        : context.getBeanProvider(DiscoveryClient.class).getIfUnique();
+        List<ServiceInstance> found;
+        if (client != null) {
+            found = client.getInstances(service);
+        } else {
+            found = last.isEmpty() ? atStart(service) : last;
+        }
+        if (!found.isEmpty()) {
+            last = found;
+        }
+        return last;
+    }
+
+    private List<ServiceInstance> atStart(String service) {
+        RuntimeException failure = null;
+        try {
+            List<ServiceInstance> theirs = otherRegistry.apply(service);
+            if (!theirs.isEmpty()) {
+                return theirs;
+            }
+        } catch (RuntimeException e) {
+            failure = e;
+        }
+        try {
+            Catalog catalog = catalog(settings.get(), service);
+            return new ServiceInstances().of(service, Router.create().route(catalog, service));
+        } catch (IOException e) {
+            IllegalStateException unknown =
+                    new IllegalStateException(
+                            "Cannot ask a seed for the Config Server '%s': %s. One seed must be running. Cluster, seeds and key of %s must be in the environment or in the application's main file, not in that of a profile"
+                                    .formatted(
+                                            service,
+                                            e.getMessage(),
+                                            GossipDiscoveryProperties.PREFIX),
+                            e);
+            if (failure != null) {
+                unknown.addSuppressed(failure);
+            }
+            throw unknown;
+        }
+    }
+
+    private Catalog catalog(GossipDiscoveryProperties properties, String service)
+            throws IOException {
+        NodeConfig config = ConfigMapping.toReaderConfig(properties);
+        for (GossipNode node : NODES.toArray(new GossipNode[0])) {
+            if (node.isRunning() && node.cluster().equals(config.cluster())) {
+                return node.awaitCatalog(service);
+            }
+        }
+        return askSeeds(new NodeClient(config), FirstView.limit(properties.join().waitingTime()));
+    }
+
+    /** Asks until a seed answers. As for any first lookup, the time limit counts only once. */
+    private Catalog askSeeds(NodeClient reader, Duration limit) throws IOException {
+        while (true) {
+            long startNanos = System.nanoTime();
+            try {
+                return reader.catalog();
+            } catch (NodeClient.WrongKeyException | NodeClient.VersionConflictException e) {
+                throw e;
+            } catch (IOException e) {
+                long spentNanos =
+                        waitedNanos.addAndGet(System.nanoTime() - startNanos + RETRY_NANOS);
+                if (spentNanos >= limit.toNanos() || Thread.currentThread().isInterrupted()) {
+                    throw e;
+                }
+                LockSupport.parkNanos(RETRY_NANOS);
+            }
+        }
+    }
+}

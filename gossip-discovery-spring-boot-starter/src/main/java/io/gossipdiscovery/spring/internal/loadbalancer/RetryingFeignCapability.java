@@ -1,0 +1,31 @@
+package io.gossipdiscovery.spring.internal.loadbalancer;
+
+import feign.Capability;
+import feign.Client;
+import feign.Response;
+
+import org.springframework.aot.hint.annotation.Reflective;
+
+import java.io.IOException;
+
+/** Gives Feign the retry of the {@link ConnectRetry}. */
+public final class RetryingFeignCapability implements Capability {
+    private final ConnectRetry connectRetry;
+
+    public RetryingFeignCapability(ConnectRetry connectRetry) {
+        this.connectRetry = connectRetry;
+    }
+
+    @Override
+    @Reflective // Feign calls this method by reflection.
+    public Client enrich(Client client) {
+        return (request, options) -> {
+            ConnectRetry.Attempt<Response, IOException> attempt =
+                    () -> client.execute(request, options);
+            // Feign's default client turns a GET with a body into a POST.
+            boolean mayRepeat =
+                    ConnectRetry.isSafe(request.httpMethod().name()) && request.body() == null;
+            return connectRetry.send(mayRepeat, attempt, attempt);
+        };
+    }
+}

@@ -1,0 +1,67 @@
+package io.gossipdiscovery.spring.internal.loadbalancer;
+
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.HttpRequestLoadBalancerRequest;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerRequest;
+import org.springframework.cloud.client.loadbalancer.reactive.ReactiveLoadBalancer;
+import org.springframework.cloud.loadbalancer.blocking.client.BlockingLoadBalancerClient;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpRequest;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Gives {@code RestTemplate} and {@code RestClient} the retry of the {@link ConnectRetry}. Spring
+ * Cloud's own retry chooses its instances itself, and gets none.
+ *
+ * <p>The class is not final, because the module for verified names wraps it in a proxy.
+ */
+public class RetryingLoadBalancerClient extends BlockingLoadBalancerClient {
+    private final ConnectRetry connectRetry;
+
+    public RetryingLoadBalancerClient(
+            ReactiveLoadBalancer.Factory<ServiceInstance> loadBalancers,
+            ConnectRetry connectRetry) {
+        super(loadBalancers);
+        this.connectRetry = connectRetry;
+    }
+
+    @Override
+    public <T> T execute(String service, LoadBalancerRequest<T> call) throws IOException {
+        ConnectRetry.Attempt<T, IOException> attempt = () -> super.execute(service, call);
+        HttpRequest request =
+                call instanceof HttpRequestLoadBalancerRequest<T> http
+                        ? http.getHttpRequest()
+                        : null;
+        if (request == null
+                || !ConnectRetry.isSafe(request.getMethod().name())
+                || request.getHeaders().getContentLength() > 0) {
+            return connectRetry.send(false, attempt, attempt);
+        }
+        Runnable rewind = LaterInterceptors.mark(call);
+        if (rewind == null) {
+            return connectRetry.send(false, attempt, attempt);
+        }
+        // The interceptors that follow may change the request in place.
+        HttpHeaders headers = new HttpHeaders();
+        request.getHeaders().forEach(headers::addAll);
+        Map<String, Object> attributes = new HashMap<>(request.getAttributes());
+        return connectRetry.send(
+                true,
+                attempt,
+                () -> {
+                    if (!request.getHeaders().equals(headers)) { // they may be read-only
+                        request.getHeaders().clear();
+                        request.getHeaders().addAll(headers);
+                    }
+                    if (!request.getAttributes().equals(attributes)) {
+                        request.getAttributes().clear();
+                        request.getAttributes().putAll(attributes);
+                    }
+                    rewind.run();
+                    return attempt.run();
+                });
+    }
+}

@@ -1,0 +1,95 @@
+package io.gossipdiscovery.spring.internal.loadbalancer;
+
+import io.gossipdiscovery.spring.internal.loadbalancer.GatewayAttempts.Attempt;
+
+import jakarta.servlet.ServletInputStream;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.ServletRequestWrapper;
+import jakarta.servlet.http.HttpServletRequest;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.DefaultResponse;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
+import org.springframework.cloud.gateway.server.mvc.common.MvcUtils;
+import org.springframework.cloud.gateway.server.mvc.handler.ProxyExchange;
+import org.springframework.http.HttpHeaders;
+import org.springframework.web.servlet.function.ServerResponse;
+
+import java.io.IOException;
+import java.net.URI;
+
+/**
+ * Gives Spring Cloud Gateway on WebMVC a retry for safe requests without a body. Wraps the part
+ * that sends the request, which runs after all filters.
+ */
+public final class RetryingMvcGateway implements ProxyExchange {
+    private final ProxyExchange sender;
+
+    public RetryingMvcGateway(ProxyExchange sender) {
+        this.sender = sender;
+    }
+
+    @Override
+    public ServerResponse exchange(Request request) {
+        URI url = request.getUri();
+        if (url == null
+                || !ConnectRetry.isSafe(request.getMethod().name())
+                || mayHaveBody(request.getServerRequest().servletRequest())) {
+            return sender.exchange(request);
+        }
+        Attempt first = GatewayAttempts.to(url, request.getServerRequest().attributes());
+        try {
+            return sender.exchange(request);
+        } catch (RuntimeException e) {
+            if (first == null || !first.mayGoElsewhere(e, request.getHeaders())) {
+                throw e;
+            }
+            first.reporter().failed(first.request(), e);
+        }
+        return resend(request, url, first);
+    }
+
+    private ServerResponse resend(Request request, URI firstUrl, Attempt first) {
+        ServiceInstance next = first.next(chooseAgain(first));
+        URI url = GatewayAttempts.urlAt(next, firstUrl);
+        MvcUtils.setRequestUrl(request.getServerRequest(), url);
+        RequestBuilder second =
+                sender.request(request.getServerRequest())
+                        .method(request.getMethod())
+                        .uri(url)
+                        .headers(FailoverHeader.addTo(request.getHeaders(), next));
+        request.getResponseConsumers().forEach(second::responseConsumer);
+        // The load balancer's filter reports the end of the request, which is that of this attempt.
+        first.reporter().onStartRequest(first.request(), new DefaultResponse(next));
+        return sender.exchange(second.build());
+    }
+
+    private static @Nullable ServiceInstance chooseAgain(Attempt first) {
+        LoadBalancerClient balancer =
+                first.loadBalancers().getInstance(first.service(), LoadBalancerClient.class);
+        return balancer == null ? null : balancer.choose(first.service(), first.request());
+    }
+
+    /** A body is a stream, of which the first attempt may use up a part. */
+    private static boolean mayHaveBody(HttpServletRequest request) {
+        try {
+            ServletInputStream body = request.getInputStream();
+            if (body.isFinished()) {
+                return false;
+            }
+            // Some servers report the end only after a read. Then the headers tell, unless a
+            // filter has replaced the body, or HTTP/2 sends one without announcing it.
+            ServletRequest original = request;
+            while (original instanceof ServletRequestWrapper wrapper) {
+                original = wrapper.getRequest();
+            }
+            return body != original.getInputStream()
+                    || !original.getProtocol().startsWith("HTTP/1")
+                    || original.getContentLengthLong() > 0
+                    || request.getHeader(HttpHeaders.TRANSFER_ENCODING) != null;
+        } catch (IOException | IllegalStateException e) {
+            return true;
+        }
+    }
+}

@@ -1,0 +1,33 @@
+package io.gossipdiscovery.spring.internal.loadbalancer;
+
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.reactive.LoadBalancerClientRequestTransformer;
+import org.springframework.cloud.client.loadbalancer.reactive.LoadBalancerRetryPolicy;
+import org.springframework.cloud.client.loadbalancer.reactive.ReactiveLoadBalancer;
+import org.springframework.cloud.client.loadbalancer.reactive.RetryableLoadBalancerExchangeFilterFunction;
+import org.springframework.web.reactive.function.client.ClientRequest;
+import org.springframework.web.reactive.function.client.ClientResponse;
+import org.springframework.web.reactive.function.client.ExchangeFunction;
+
+import reactor.core.publisher.Mono;
+
+import java.util.List;
+
+/**
+ * Reports the cancellations of a {@code WebClient} that has Spring Cloud LoadBalancer's own retry.
+ *
+ * <p>The class is not final, because the module for verified names wraps it in a proxy.
+ */
+public class SpringRetryWebClientFilter extends RetryableLoadBalancerExchangeFilterFunction {
+    public SpringRetryWebClientFilter(
+            LoadBalancerRetryPolicy.Factory policies,
+            ReactiveLoadBalancer.Factory<ServiceInstance> loadBalancers,
+            List<LoadBalancerClientRequestTransformer> transformers) {
+        super(policies, loadBalancers, transformers);
+    }
+
+    @Override
+    public Mono<ClientResponse> filter(ClientRequest request, ExchangeFunction next) {
+        return WebClientAttempt.of(List.of(), () -> super.filter(request, next));
+    }
+}

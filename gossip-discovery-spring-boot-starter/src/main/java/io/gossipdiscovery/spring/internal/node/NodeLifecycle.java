@@ -1,0 +1,258 @@
+package io.gossipdiscovery.spring.internal.node;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.config.StartFailedException;
+import io.gossipdiscovery.internal.shared.config.BindConfig;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
+import io.gossipdiscovery.internal.shared.node.NodeReports;
+import io.gossipdiscovery.spring.internal.network.BindMapping;
+import io.gossipdiscovery.spring.node.GossipNode;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.SpringBootVersion;
+import org.springframework.context.SmartLifecycle;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+
+/**
+ * Starts and stops the node with the application context.
+ *
+ * <p>Each start creates a new {@link GossipDiscovery}, because a node that has left cannot rejoin.
+ * Other beans therefore keep a reference to this object instead. The node starts before all other
+ * beans and stops after them. If a bean looks up a service while it is being created, the node
+ * starts even earlier. Thread-safe. Reading takes no lock.
+ */
+public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoCloseable {
+
+    private static final Logger log = LoggerFactory.getLogger(NodeLifecycle.class);
+
+    /** Extra time beyond {@code shutdown.grace} that {@link #stop} waits for the node to leave. */
+    private static final Duration SLACK = Duration.ofSeconds(1);
+
+    private final NodeConfig config;
+    private final Duration grace;
+    private final Duration joinTimeout;
+    private final Function<NodeConfig, GossipDiscovery> starter;
+    private volatile @Nullable GossipDiscovery latest;
+    private volatile boolean running;
+    private volatile @Nullable FirstView firstView;
+    private volatile boolean isClosed;
+
+    /**
+     * Creates a node that uses the real network and joins through the seeds in {@code config}.
+     *
+     * @param grace maximum time for the last events and the leave message at shutdown
+     */
+    public NodeLifecycle(NodeConfig config, Duration grace) {
+        this(config, grace, NodeAccess::start);
+    }
+
+    /**
+     * Creates a node that starts in another way, for example with more seeds.
+     *
+     * @param grace maximum time for the last events and the leave message at shutdown
+     * @param starter starts a node with the settings that it gets, at each start of the context
+     */
+    public NodeLifecycle(
+            NodeConfig config, Duration grace, Function<NodeConfig, GossipDiscovery> starter) {
+        this(config, grace, Duration.ZERO, starter);
+    }
+
+    /**
+     * Creates a node whose first lookups wait longer for other nodes.
+     *
+     * @param grace maximum time for the last events and the leave message at shutdown
+     * @param joinTimeout how long after each start {@link #awaitCatalog} waits, if that is more
+     *     than 2 s
+     * @param starter starts a node with the settings that it gets, at each start of the context
+     */
+    public NodeLifecycle(
+            NodeConfig config,
+            Duration grace,
+            Duration joinTimeout,
+            Function<NodeConfig, GossipDiscovery> starter) {
+        this.joinTimeout = joinTimeout;
+        this.config = config;
+        this.grace = grace;
+        this.starter = starter;
+    }
+
+    @Override
+    public String cluster() {
+        return config.cluster();
+    }
+
+    /** Returns the settings of the node. */
+    public NodeConfig config() {
+        return config;
+    }
+
+    @Override
+    public GossipDiscovery discovery() {
+        startedView();
+        return running().orElseThrow(() -> new IllegalStateException("The node is not running"));
+    }
+
+    @Override
+    public Optional<GossipDiscovery> running() {
+        return running ? Optional.ofNullable(latest) : Optional.empty();
+    }
+
+    @Override
+    public Catalog catalog() {
+        GossipDiscovery node = latest;
+        return node == null ? NodeReports.EMPTY_CATALOG : node.catalog();
+    }
+
+    @Override
+    public Catalog awaitCatalog() {
+        return awaitView(null);
+    }
+
+    @Override
+    public Catalog awaitCatalog(String service) {
+        return awaitView(service);
+    }
+
+    @Override
+    public Duration timeSinceStart() {
+        FirstView view = firstView;
+        return view == null ? Duration.ZERO : view.elapsed();
+    }
+
+    private Catalog awaitView(@Nullable String service) {
+        FirstView view = startedView();
+        if (view != null) {
+            view.await(service);
+        }
+        return catalog();
+    }
+
+    private @Nullable FirstView startedView() {
+        if (firstView == null) {
+            startIfNew();
+        }
+        return firstView;
+    }
+
+    @Override
+    public boolean isCatalogReady(@Nullable String service) {
+        FirstView view = firstView;
+        return view == null ? isClosed : view.isReady(service);
+    }
+
+    private synchronized void startIfNew() {
+        if (latest == null && !isClosed) {
+            start();
+        }
+    }
+
+    /** Binds the port and returns. The node joins the cluster in the background. */
+    @Override
+    public synchronized void start() {
+        if (!running) {
+            GossipDiscovery node = startNode();
+            latest = node;
+            running = true;
+            firstView = new FirstView(node, joinTimeout);
+        }
+    }
+
+    /**
+     * Tells other nodes that this node is leaving, then closes it. Waits at most {@code
+     * shutdown.grace} plus 1 s.
+     */
+    @Override
+    public synchronized void stop() {
+        GossipDiscovery node = latest;
+        if (!running || node == null) {
+            return;
+        }
+        running = false;
+        try {
+            node.leave(grace).get(grace.plus(SLACK).toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException e) {
+            log.debug("The node closes without telling other nodes", e);
+        } finally {
+            node.close();
+        }
+    }
+
+    /** Closes the node without sending a leave message. Does nothing after {@link #stop}. */
+    @Override
+    public synchronized void close() {
+        isClosed = true;
+        GossipDiscovery node = latest;
+        if (running && node != null) {
+            running = false;
+            node.close();
+        }
+    }
+
+    @Override
+    public boolean isRunning() {
+        return running;
+    }
+
+    /**
+     * Returns false, so the node keeps running while Spring pauses the application context.
+     * Otherwise every pause would make the node leave the cluster and join again.
+     */
+    // No @Override, because Spring Framework 6 has no pause.
+    public boolean isPauseable() {
+        return false;
+    }
+
+    @Override
+    public int getPhase() {
+        return PHASE;
+    }
+
+    private GossipDiscovery startNode() {
+        try {
+            return startNode(config);
+        } catch (StartFailedException e) {
+            if (!areDefaultPortsTaken(e)) {
+                throw e;
+            }
+            GossipDiscovery node = startNode(config.bind(config.bind().withPorts(0, 0)));
+            log.info(
+                    "Ports {} to {} are in use. This node listens on {} and finds other nodes"
+                            + " through these ports. Set gossip.discovery.bind.port to choose a"
+                            + " port.",
+                    BindMapping.FIRST_PORT,
+                    BindMapping.LAST_PORT,
+                    node.self().address());
+            return node;
+        }
+    }
+
+    private GossipDiscovery startNode(NodeConfig config) {
+        GossipDiscovery node = starter.apply(config);
+        node.diagnostics().addSetting("spring-boot", SpringBootVersion.getVersion());
+        return node;
+    }
+
+    /**
+     * Returns whether to fall back to a random port because all default ports are in use. Returns
+     * false if {@code advertise.port} is set, because a port mapping would not reach a random port.
+     */
+    private boolean areDefaultPortsTaken(StartFailedException e) {
+        BindConfig bind = config.bind();
+        return e.reason() == StartFailedException.Reason.PORT_TAKEN
+                && bind.firstPort() == BindMapping.FIRST_PORT
+                && bind.lastPort() == BindMapping.LAST_PORT
+                && bind.advertisedPort() == 0;
+    }
+}

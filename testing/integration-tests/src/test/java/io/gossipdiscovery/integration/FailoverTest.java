@@ -1,0 +1,118 @@
+package io.gossipdiscovery.integration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.SiteLink;
+import io.gossipdiscovery.routing.Target;
+import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
+import io.gossipdiscovery.spring.node.GossipNode;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+
+/** Each client and both gateways reach another site before the catalog knows of a failure. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class FailoverTest {
+    private final Callers callers = new Callers();
+    private int round;
+
+    @AfterAll
+    void close() {
+        callers.close();
+    }
+
+    Stream<String> clients() {
+        return callers.byName.keySet().stream();
+    }
+
+    @ParameterizedTest
+    @MethodSource("clients")
+    void onlyASafeOrUnsentRequestGetsARetryInTheOtherSite(String client) throws IOException {
+        Callers.Caller caller = callers.byName.get(client);
+        GossipDiscovery node = caller.application().getBean(GossipNode.class).discovery();
+        try (Backend near = Backend.plain();
+                Backend far = Backend.plain()) {
+            node.held()
+                    .announce(
+                            new SiteLink(
+                                    "eu",
+                                    "us",
+                                    0,
+                                    SiteLink.State.LINKED,
+                                    Instant.EPOCH,
+                                    Duration.ZERO,
+                                    ""));
+            node.held()
+                    .hold(
+                            Instance.of(Callers.SERVICE, "far", "127.0.0.1", far.port())
+                                    .withRemote(new Instance.Remote("us", false, true, 0)),
+                            Holding.ELSEWHERE);
+
+            use(node, near.refusingPort());
+            boolean knowsItIsUnsent = client.startsWith("WebFlux gateway");
+            List<Boolean> posts = callUntilEjected(caller, "POST", near.refusingPort());
+            assertThat(posts).filteredOn(succeeded -> !succeeded).hasSize(knowsItIsUnsent ? 0 : 1);
+            assertThat(far.arrivals).hasSize(posts.size() - (knowsItIsUnsent ? 0 : 1));
+            far.arrivals.clear();
+
+            use(node, near.refusingPort());
+            List<Boolean> gets = callUntilEjected(caller, "GET", near.refusingPort());
+            assertThat(gets).containsOnly(true);
+            assertThat(caller.succeeds("http", "POST", "pay")).isTrue();
+            assertThat(far.arrivals).hasSize(gets.size() + 1);
+
+            use(node, near.port());
+            until(() -> caller.succeeds("http", "GET", "") && !near.arrivals.isEmpty());
+        }
+    }
+
+    /**
+     * After a failover, calls return gradually, so it takes several to reach the local instance.
+     */
+    private static List<Boolean> callUntilEjected(Callers.Caller caller, String method, int port) {
+        ApplicationRouting routing = caller.application().getBean(ApplicationRouting.class);
+        List<Boolean> results = new ArrayList<>();
+        until(
+                () -> {
+                    results.add(caller.succeeds("http", method, method.equals("GET") ? "" : "pay"));
+                    return routing.caller(Callers.SERVICE)
+                            .orElseThrow()
+                            .caller()
+                            .ejection(new Target("127.0.0.1", port), System.nanoTime())
+                            .isPresent();
+                });
+        return results;
+    }
+
+    private static void until(Callable<Boolean> condition) {
+        await().atMost(Http.LIMIT)
+                .pollInSameThread()
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(1))
+                .until(condition);
+    }
+
+    /** Holds the local instance. Each is a new process, so an earlier ejection does not count. */
+    private void use(GossipDiscovery node, int port) {
+        Instance near =
+                Instance.of(Callers.SERVICE, "near", "127.0.0.1", port).withVersion("" + round++);
+        node.held().hold(near, Holding.ELSEWHERE);
+        await().atMost(Duration.ofSeconds(30))
+                .pollInterval(Duration.ofMillis(5))
+                .until(() -> node.route(Callers.SERVICE).instances().equals(List.of(near)));
+    }
+}
