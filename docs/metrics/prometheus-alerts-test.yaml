@@ -34,7 +34,7 @@ tests:
         values: 0x60
       - series: gossip_problems{gossip_cluster="shop", kind="site_impaired", job="cart", instance="a"}
         values: 0x20 1 0x39
-      # Avoided for 6 minutes, and later now and then.
+      # An outlier for 6 minutes, and later now and then.
       - series: gossip_outlier_instances{gossip_cluster="shop", gossip_service="stock", reason="failing", job="cart", instance="a"}
         values: 0x20 1x5 0x15 1 0 1 0 1 0 1 0 1 0x8
       # A single failure counts for 10 minutes.
@@ -48,12 +48,12 @@ tests:
         values: 0x20 1x40
       - series: gossip_failures_total{gossip_cluster="shop", job="cart", instance="a"}
         values: 0x60
-      # A site is silent for a moment, and always for one node that is cut off.
+      # A site is disconnected for a moment, and always for one node that is cut off.
       - series: gossip_site_state{gossip_cluster="shop", gossip_site="us", state="linked", job="cart", instance="a"}
         values: 1x20 0 1x39
-      - series: gossip_site_state{gossip_cluster="shop", gossip_site="us", state="silent", job="cart", instance="a"}
+      - series: gossip_site_state{gossip_cluster="shop", gossip_site="us", state="disconnected", job="cart", instance="a"}
         values: 0x20 1 0x39
-      - series: gossip_site_state{gossip_cluster="shop", gossip_site="us", state="silent", job="stock", instance="b"}
+      - series: gossip_site_state{gossip_cluster="shop", gossip_site="us", state="disconnected", job="stock", instance="b"}
         values: 1x60
       # A link node restarts, and a rollout spills over.
       - series: gossip_site_links{gossip_cluster="shop", gossip_site="us", job="cart", instance="a"}
@@ -118,7 +118,7 @@ tests:
         eval_time: 30m
         exp_samples:
           - { labels: '{alertname="GossipNoCallableInstance"}', value: 1 }
-          - { labels: '{alertname="GossipInstanceAvoided"}', value: 1 }
+          - { labels: '{alertname="GossipInstanceEjectedOrOutlier"}', value: 1 }
           - { labels: '{alertname="GossipMembersMissing", instance="b"}', value: 1 }
           - { labels: '{alertname="GossipNodeIsolated", instance="c"}', value: 1 }
           - { labels: '{alertname="GossipNodeUnreached", instance="a"}', value: 1 }
@@ -129,7 +129,7 @@ tests:
           - { labels: '{alertname="GossipPacketsRejected", instance="a"}', value: 1 }
           - { labels: '{alertname="GossipNodeFailed", instance="a"}', value: 1 }
     alert_rule_test:
-      - alertname: GossipInstanceAvoided
+      - alertname: GossipInstanceEjectedOrOutlier
         eval_time: 30m
         exp_alerts:
           - exp_labels:
@@ -138,7 +138,7 @@ tests:
               gossip_service: stock
             exp_annotations:
               summary: An instance of stock fails or is slow
-              description: "2 applications send it fewer calls. Their log and their cluster page name it. Repair or restart it."
+              description: "2 applications send it fewer calls. Their log and their cluster page name it. Fix or restart it."
       - alertname: GossipNoCallableInstance
         eval_time: 30m
         exp_alerts:
@@ -192,12 +192,12 @@ tests:
     input_series:
       - series: gossip_isolated{gossip_cluster="shop", job="cart", instance="a"}
         values: 0x30
-      # The change from connecting to silent does not end the alert.
+      # The change from connecting to disconnected does not end the alert.
       - series: gossip_site_state{gossip_cluster="shop", gossip_site="us", state="connecting", job="cart", instance="a"}
         values: 0x24 1x4 0
-      - series: gossip_site_state{gossip_cluster="shop", gossip_site="us", state="silent", job="cart", instance="a"}
+      - series: gossip_site_state{gossip_cluster="shop", gossip_site="us", state="disconnected", job="cart", instance="a"}
         values: 0x29 1
-      - series: gossip_site_state{gossip_cluster="shop", gossip_site="us", state="silent", job="cart", instance="b"}
+      - series: gossip_site_state{gossip_cluster="shop", gossip_site="us", state="disconnected", job="cart", instance="b"}
         values: 0x29 1
       - series: gossip_site_links{gossip_cluster="shop", gossip_site="us", job="cart", instance="a"}
         values: 2x24 0x5
@@ -213,7 +213,7 @@ tests:
       - expr: sum by (alertname, gossip_site) (ALERTS{alertstate="firing"})
         eval_time: 30m
         exp_samples:
-          - { labels: '{alertname="GossipSiteSilent", gossip_site="us"}', value: 1 }
+          - { labels: '{alertname="GossipSiteDisconnected", gossip_site="us"}', value: 1 }
           - { labels: '{alertname="GossipLastLinkNode", gossip_site="ap"}', value: 1 }
           - { labels: '{alertname="GossipSiteGone", gossip_site="af"}', value: 1 }
           - { labels: '{alertname="GossipFailover"}', value: 1 }

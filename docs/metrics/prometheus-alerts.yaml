@@ -34,7 +34,7 @@ groups:
           description: "Calls to it fail in {{ $value }} applications, unless they go to another site. Look at its log. If you removed the service on purpose, restart its callers."
 
       # A short fault needs nobody's attention. So this needs 8 of 10 minutes.
-      - alert: GossipInstanceAvoided
+      - alert: GossipInstanceEjectedOrOutlier
         expr: |
           count by (gossip_cluster, namespace, gossip_service) (
             sum without (reason) (avg_over_time(gossip_outlier_instances[10m])) > 0.8
@@ -44,7 +44,7 @@ groups:
           severity: warning
         annotations:
           summary: "An instance of {{ $labels.gossip_service }} fails or is slow"
-          description: "{{ $value }} applications send it fewer calls. Their log and their cluster page name it. Repair or restart it."
+          description: "{{ $value }} applications send it fewer calls. Their log and their cluster page name it. Fix or restart it."
 
       - alert: GossipMembersMissing
         expr: |
@@ -109,7 +109,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.job }} at {{ $labels.instance }} often replies too late"
-          description: "Callers may avoid it for a moment each time. Check its CPU, its garbage collection and its network."
+          description: "It may be suspect for a moment each time. Check its CPU, its garbage collection and its network."
 
       - alert: GossipPacketsRejected
         expr: |
@@ -133,16 +133,16 @@ groups:
 
       # The following rules are for several sites. All nodes report the same, so each gives one alert for a cluster.
       # "unless" keeps one node that is cut off from causing it.
-      - alert: GossipSiteSilent
+      - alert: GossipSiteDisconnected
         expr: |
-          count by (gossip_cluster, namespace, gossip_site) (gossip_site_state{state=~"connecting|silent"} == 1)
+          count by (gossip_cluster, namespace, gossip_site) (gossip_site_state{state=~"connecting|disconnected"} == 1)
             unless
           count by (gossip_cluster, namespace, gossip_site) (gossip_site_state{state=~"linked|export_only"} == 1)
         for: 1m
         labels:
           severity: warning
         annotations:
-          summary: "The site {{ $labels.gossip_site }} is silent"
+          summary: "The site {{ $labels.gossip_site }} is disconnected"
           description: "Its instances get calls only as a last resort. `gossip sites` and the cluster page say why."
 
       # Two minutes after its last link node has ended, a site has no metrics any more.
@@ -167,7 +167,7 @@ groups:
           severity: warning
         annotations:
           summary: "Only one link node for the site {{ $labels.gossip_site }} works"
-          description: "If it fails, that site counts as silent. Start a second one, or repair it. `gossip sites` says more."
+          description: "If it fails, that site counts as disconnected. Start a second one, or fix it. `gossip sites` says more."
 
       # A rollout may cause a short spill-over.
       - alert: GossipFailover

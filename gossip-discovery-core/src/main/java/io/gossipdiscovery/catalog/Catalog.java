@@ -26,7 +26,7 @@ public interface Catalog {
 
     /**
      * Returns the sorted names of the services that have live, {@linkplain #dead dead} or
-     * {@linkplain #remote remote} instances. Leaves out names such as {@code orders--us} that are
+     * {@linkplain #remote remote} instances. Leaves out names such as {@code orders--west} that are
      * imported only for failover, so that a gateway does not get a second route to the service.
      */
     List<String> services();
@@ -36,8 +36,8 @@ public interface Catalog {
      * HeldInstances held} ones, whatever their status. The order is the same on all nodes. Later
      * catalogs return the same list object until it changes.
      *
-     * <p>With several {@linkplain Site sites}, {@code orders--us} has the instances of {@code
-     * orders} that are imported from the site {@code us}. The name of the {@linkplain #home own
+     * <p>With several {@linkplain Site sites}, {@code orders--west} has the instances of {@code
+     * orders} that are imported from the site {@code west}. The name of the {@linkplain #home own
      * site} gives the same as the plain name.
      *
      * @param service the name, in any case. If it is unknown, the list is empty

@@ -48,7 +48,7 @@ public interface HeldInstances {
     /**
      * Drops this node's copy, if there is one. The instance stays listed if another node holds it.
      * It becomes an orphan if this node had lost touch with it: if it was held as expired or
-     * unreachable, or if the link to its site is silent.
+     * unreachable, or if the link to its site is disconnected.
      */
     void release(Instance.Key key);
 

@@ -16,10 +16,10 @@ import java.util.Optional;
  *
  * <p>A link node {@linkplain HeldInstances holds} the instances that it gets from there. These
  * <em>imports</em> have this site as their {@linkplain io.gossipdiscovery.model.Instance#site
- * site}, and callers find them under names such as {@code orders--us}.
+ * site}, and callers find them under names such as {@code orders--west}.
  *
  * @param links one for each link node, sorted by node. Not empty
- * @param services the sorted names of the imported services, such as {@code orders--us}
+ * @param services the sorted names of the imported services, such as {@code orders--west}
  * @since 0.1.0
  */
 @UnstableApi

@@ -172,7 +172,7 @@ public final class Instance {
         return status;
     }
 
-    /** Returns the version of the application, or an empty text. */
+    /** Returns the version of the application, or an empty string. */
     public String version() {
         return version;
     }
@@ -195,7 +195,7 @@ public final class Instance {
     }
 
     /**
-     * Returns the name that selects this service in the instance's site: {@code orders--us} for an
+     * Returns the name that selects this service in the instance's site: {@code orders--west} for an
      * instance of another site, and {@code orders} for one of this site.
      */
     @UnstableApi
@@ -262,7 +262,7 @@ public final class Instance {
     }
 
     /**
-     * Returns a name for people, such as {@code orders/7} or {@code orders--us/7}. If the id starts
+     * Returns a name for people, such as {@code orders/7} or {@code orders--west/7}. If the id starts
      * with the part before the slash, the name is just the id.
      */
     public String name() {
@@ -315,7 +315,7 @@ public final class Instance {
      * Describes an instance that runs in another site, from which a link node has imported it.
      *
      * @param site the name of that site
-     * @param isListed whether a name such as {@code orders--us} appears in the list of services. It
+     * @param isListed whether a name such as {@code orders--west} appears in the list of services. It
      *     can be called in either case
      * @param isFailover whether the instance also gets calls to the plain name of its service while
      *     this site has too few instances

@@ -24,7 +24,7 @@ public enum ProblemKind {
     TCP_BLOCKED,
 
     /** A bridge keeps instances that seem to have failed, because it suspects its own network. */
-    BRIDGE_IN_DOUBT,
+    BRIDGE_SELF_PRESERVATION,
 
     /** A bridge has no room for further instances. */
     BRIDGE_FULL,

@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /**
  * A name that a caller asks for: a service such as {@code orders}, or a service in one site such as
- * {@code orders--us}. This is the only class that knows how the two parts are written as one text.
+ * {@code orders--west}. This is the only class that knows how the two parts are written as one text.
  * Immutable.
  *
  * @param service the name of the service, in the case that the caller has used
@@ -44,13 +44,13 @@ public record ServiceName(String service, Optional<String> site) {
 
     /**
      * Appends a site to the name of a service, an instance or a zone. For {@code orders} and {@code
-     * us}, the result is {@code orders--us}.
+     * us}, the result is {@code orders--west}.
      */
     public static String inSite(String name, String site) {
         return name + SEPARATOR + site;
     }
 
-    /** Returns the name as a caller writes it, such as {@code orders--us}. */
+    /** Returns the name as a caller writes it, such as {@code orders--west}. */
     @Override
     public String toString() {
         return site.isEmpty() ? service : inSite(service, site.get());

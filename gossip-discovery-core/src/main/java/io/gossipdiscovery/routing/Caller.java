@@ -397,7 +397,7 @@ public final class Caller<T> {
         if (!level.zones.isEmpty() && !level.zones.get(0).hasOnly(tried)) {
             return chooseAmong(level.zones, 1, random.getAsDouble(), tried, nowNanos);
         }
-        int position = level.takeTurn(tried, random);
+        int position = level.nextRoundRobin(tried, random);
         return handsOver
                 ? level.handOver(position, tried, random, nowNanos)
                 : level.members.get(position);

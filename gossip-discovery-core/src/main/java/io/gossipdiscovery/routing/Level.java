@@ -174,9 +174,9 @@ final class Level<T> {
     }
 
     /**
-     * Advances the round robin, and returns the position of the next member that is not avoided.
+     * Advances the round robin, and returns the position of the next member that is not excluded.
      */
-    int takeTurn(Collection<Target> avoided, DoubleSupplier random) {
+    int nextRoundRobin(Collection<Target> excluded, DoubleSupplier random) {
         InstanceRecord keeper = members.get(0).record;
         // As in Spring's round robin, a list with one instance does not move the turn.
         int turn = 0;
@@ -190,7 +190,7 @@ final class Level<T> {
         int first = Math.floorMod(turn, members.size());
         for (int i = 0; i < members.size(); i++) {
             int position = (first + i) % members.size();
-            if (!avoided.contains(members.get(position).record.target)) {
+            if (!excluded.contains(members.get(position).record.target)) {
                 return position;
             }
         }
@@ -199,7 +199,7 @@ final class Level<T> {
 
     /** Returns the sibling that takes over the turn of the member at a position, or that member. */
     Member<T> handOver(
-            int position, Collection<Target> avoided, DoubleSupplier random, long nowNanos) {
+            int position, Collection<Target> excluded, DoubleSupplier random, long nowNanos) {
         InstanceRecord own = members.get(position).record;
         double suspicion = own.detector.suspicion(nowNanos);
         boolean hasBacklog = own.load.hasBacklog(nowNanos);
@@ -224,7 +224,7 @@ final class Level<T> {
                             && other.load.running(nowNanos) < own.load.running(nowNanos);
             if ((difference > margin || isLessBusy)
                     && other.load.canTakeOver(nowNanos)
-                    && !avoided.contains(other.target)) {
+                    && !excluded.contains(other.target)) {
                 members.get(0).record.insertsTurn |= random.getAsDouble() < EXTRA_TURN_CHANCE;
                 return sibling;
             }

@@ -131,7 +131,7 @@ public final class Route {
         /** The caller could not connect to the instance. */
         EJECTED("this application could not connect to it"),
         /** The instance runs in another site, which is not linked now. It is only a last resort. */
-        SITE_DISCONNECTED("its site is silent"),
+        SITE_DISCONNECTED("its site is disconnected"),
         /** The instance runs in a site that an operator has drained. It is only a last resort. */
         SITE_DRAINED("its site is drained"),
 
@@ -210,7 +210,7 @@ public final class Route {
 
     /**
      * Returns whether the instances are called only because there are no better ones. They are then
-     * flapping, suspect, draining, lost, in a silent site, or ejected.
+     * flapping, suspect, draining, lost, in a disconnected site, or ejected.
      */
     public boolean isFallback() {
         return isFallback;

@@ -33,11 +33,11 @@ import java.util.stream.Stream;
  *   <li><em>Standby</em> are the {@code UP} instances of the {@linkplain Catalog#remote other
  *       sites}, in the order of those sites.
  *   <li>A <em>last resort</em> is, in this order, an instance that is flapping, suspect, draining,
- *       {@linkplain Catalog#dead dead}, in a silent site, or in a site whose weight is 0.
+ *       {@linkplain Catalog#dead dead}, in a disconnected site, or in a site whose weight is 0.
  * </ol>
  *
  * <p>A fault of discovery must not overload the remaining instances. So if the healthy instances
- * are outnumbered by those that are flapping, or that are suspect or lost but still {@linkplain
+ * are outnumbered by those that are flapping, or that are suspect or dead but still {@linkplain
  * PortStatus#ANSWERING answering}, all of them count as healthy. Envoy calls this the panic
  * threshold.
  *
@@ -72,7 +72,7 @@ public final class Router {
     /** A route, and the lists of the catalog that it was made from. */
     private record Cached(
             List<CatalogEntry> live,
-            List<CatalogEntry> lost,
+            List<CatalogEntry> dead,
             List<CatalogEntry> remote,
             Map<Instance, PortStatus> checks,
             Route route) {}
@@ -118,9 +118,9 @@ public final class Router {
      */
     public Route route(Catalog catalog, String service) {
         List<CatalogEntry> live = catalog.all(service);
-        List<CatalogEntry> lost = catalog.dead(service);
+        List<CatalogEntry> dead = catalog.dead(service);
         List<CatalogEntry> remote = failsOver ? catalog.remote(service) : List.of();
-        if (live.isEmpty() && lost.isEmpty() && remote.isEmpty()) {
+        if (live.isEmpty() && dead.isEmpty() && remote.isEmpty()) {
             return Route.EMPTY;
         }
         String name = service.toLowerCase(Locale.ROOT);
@@ -129,30 +129,30 @@ public final class Router {
         // Compare by identity: the catalog reuses a list until an instance changes.
         if (last != null
                 && last.live == live
-                && last.lost == lost
+                && last.dead == dead
                 && last.remote == remote
                 && last.checks == checks) {
             return last.route;
         }
-        Route route = route(live, lost, remote, checks);
+        Route route = route(live, dead, remote, checks);
         int imported = catalog.sites().stream().mapToInt(it -> it.services().size()).sum();
         if (cache.size() > 2 * catalog.services().size() + imported + MAX_OUTDATED) {
             cache.clear();
         }
-        cache.put(name, new Cached(live, lost, remote, checks, route));
+        cache.put(name, new Cached(live, dead, remote, checks, route));
         return route;
     }
 
     private Route route(
             List<CatalogEntry> live,
-            List<CatalogEntry> lost,
+            List<CatalogEntry> dead,
             List<CatalogEntry> remote,
             Map<Instance, PortStatus> checks) {
         Map<CatalogEntry, Reason> reasons = new LinkedHashMap<>();
-        for (List<CatalogEntry> entries : List.of(live, lost, remote)) {
+        for (List<CatalogEntry> entries : List.of(live, dead, remote)) {
             entries.forEach(entry -> reasons.put(entry, reason(entry, checks)));
         }
-        List<CatalogEntry> here = Stream.concat(live.stream(), lost.stream()).toList();
+        List<CatalogEntry> here = Stream.concat(live.stream(), dead.stream()).toList();
         applyPanicThreshold(here, reasons, checks);
         int needed = remote.isEmpty() ? 1 : Failover.needed(live);
         List<Candidate<CatalogEntry>> candidates = new ArrayList<>();

@@ -73,7 +73,7 @@ class FailoverTest {
     }
 
     @Test
-    void aLinkedSiteIsBetterThanADoubtfulLocalInstanceAndASilentOneIsWorse() {
+    void aLinkedSiteIsBetterThanADoubtfulLocalInstanceAndADisconnectedOneIsWorse() {
         List<Runnable> doubts =
                 List.of(
                         () -> eu.setStatus(LOCAL_NODE, MemberStatus.SUSPECT),
@@ -166,7 +166,7 @@ class FailoverTest {
     }
 
     @Test
-    void nothingSpillsToASilentSite() {
+    void nothingSpillsToADisconnectedSite() {
         linkBoth(DISCONNECTED, DISCONNECTED);
         runOfSix(2);
 

@@ -37,7 +37,7 @@ class RouterTest {
 
     @Test
     void eachGroupIsCalledOnlyIfAllBetterOnesAreEmpty() {
-        add("up", "suspect", "draining", "lost", "down");
+        add("up", "suspect", "draining", "dead", "down");
         assertThat(route().leftOut().values())
                 .containsExactly(Reason.SUSPECT, Reason.DRAINING, Reason.NOT_UP, Reason.DEAD);
 
@@ -51,7 +51,7 @@ class RouterTest {
 
     @Test
     void anInstanceInDoubtIsALastResortAndOneThatIsWithheldIsNoCandidate() {
-        add("up", "flapping", "suspect", "draining", "lost", "down", "up");
+        add("up", "flapping", "suspect", "draining", "dead", "down", "up");
         router = router.withFilter(it -> !it.id().equals("6"));
 
         assertThat(route().candidates(Instance::id))
@@ -135,7 +135,7 @@ class RouterTest {
     }
 
     private void set(int number, String state) {
-        if (state.equals("lost")) {
+        if (state.equals("dead")) {
             set(number, "up");
         }
         Instance instance =
@@ -147,7 +147,7 @@ class RouterTest {
         MemberStatus status =
                 switch (state) {
                     case "suspect" -> MemberStatus.SUSPECT;
-                    case "lost" -> MemberStatus.DEAD;
+                    case "dead" -> MemberStatus.DEAD;
                     case "left" -> MemberStatus.LEFT;
                     default -> MemberStatus.ALIVE;
                 };
@@ -160,7 +160,7 @@ class RouterTest {
                         Optional.of(NodeMetadata.first(Map.of()).next(List.of(instance))),
                         state.equals("flapping"),
                         state.equals("suspect"),
-                        state.equals("lost")));
+                        state.equals("dead")));
         List<Member> latest = new ArrayList<>(members.values());
         catalog = catalog.next(listed, latest);
         listed = latest;

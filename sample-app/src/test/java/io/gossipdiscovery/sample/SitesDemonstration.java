@@ -43,7 +43,7 @@ public final class SitesDemonstration {
             Press a key, then Enter, and watch the page:
               k  kill an instance in eu. Once: spill-over. Twice: failover
               n  start a new instance in eu: the way back
-              l  kill the link node of us, so that the site is silent. Again: start it
+              l  kill the link node of us, so that the site is disconnected. Again: start it
               c  count where 20 calls go
               q  quit, as Ctrl+C does
             """;
@@ -165,7 +165,7 @@ public final class SitesDemonstration {
                                 .isPresent());
         say(
                 wasRunning
-                        ? "us is silent. It gets calls only if eu has no instance."
+                        ? "us is disconnected. It gets calls only if eu has no instance."
                         : "us is linked again.");
         countCalls();
     }

@@ -25,7 +25,7 @@ import java.util.concurrent.locks.LockSupport;
  * grpcs}. If there is no such instance, calls fail with {@code UNAVAILABLE}.
  *
  * <p>Only the credentials decide about TLS. The server's certificate must have the name of the
- * service as a DNS name: {@code ledger} for {@code gossip:///ledger--us}, too.
+ * service as a DNS name: {@code ledger} for {@code gossip:///ledger--west}, too.
  *
  * @since 0.1.0
  */

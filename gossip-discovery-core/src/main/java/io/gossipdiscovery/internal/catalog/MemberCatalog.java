@@ -46,7 +46,7 @@ public final class MemberCatalog implements Catalog {
     public static final Duration ORPHAN_TIME = Duration.ofMinutes(2);
 
     /**
-     * The maximum number of lost instances, and that of orphans. At the limit, further ones are not
+     * The maximum number of dead instances, and that of orphans. At the limit, further ones are not
      * kept.
      */
     static final int MAX_KEPT = 16_384;
@@ -71,7 +71,7 @@ public final class MemberCatalog implements Catalog {
     /** The own entries of each service, and then the held ones. */
     private final Map<String, List<CatalogEntry>> live;
 
-    private final Map<String, List<CatalogEntry>> lost;
+    private final Map<String, List<CatalogEntry>> dead;
     private final Map<Instance, PortStatus> portChecks;
     private final List<String> services;
 
@@ -80,16 +80,16 @@ public final class MemberCatalog implements Catalog {
             Map<String, List<CatalogEntry>> own,
             HeldCatalog held,
             Map<String, List<CatalogEntry>> live,
-            Map<String, List<CatalogEntry>> lost,
+            Map<String, List<CatalogEntry>> dead,
             Map<Instance, PortStatus> portChecks) {
         this.version = version;
         this.own = own;
         this.held = held;
         this.live = live;
-        this.lost = lost;
+        this.dead = dead;
         this.portChecks = portChecks;
         SortedSet<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-        for (var byService : List.of(live, lost, held.sites().failover)) {
+        for (var byService : List.of(live, dead, held.sites().failover)) {
             byService.values().forEach(entries -> names.add(entries.get(0).instance().service()));
         }
         names.addAll(held.sites().listedNames());
@@ -119,7 +119,7 @@ public final class MemberCatalog implements Catalog {
 
     @Override
     public List<CatalogEntry> dead(String service) {
-        return findHere(lost, service);
+        return findHere(dead, service);
     }
 
     @Override
@@ -184,34 +184,34 @@ public final class MemberCatalog implements Catalog {
                 member.instances().forEach(instance -> nextOwn.add(entry(member, instance)));
             }
         }
-        return with(nextOwn.result(), nextHeld, nextLost(old.values(), changed, after));
+        return with(nextOwn.result(), nextHeld, nextDead(old.values(), changed, after));
     }
 
     /**
-     * An instance is lost if its member stops being visible without leaving. It stays so, even if
+     * An instance is dead if its member stops being visible without leaving. It stays so, even if
      * the member is forgotten, until a node at that address speaks again.
      */
-    private Map<String, List<CatalogEntry>> nextLost(
+    private Map<String, List<CatalogEntry>> nextDead(
             Collection<Member> old, List<Member> changed, List<Member> all) {
         Set<Address> speaking = new HashSet<>();
         changed.stream()
                 .filter(it -> it.isVisible() || it.status() == MemberStatus.LEFT)
                 .forEach(it -> speaking.add(it.id().address()));
-        List<CatalogEntry> kept = lost.values().stream().flatMap(List::stream).toList();
-        Edit next = new Edit(lost);
+        List<CatalogEntry> kept = dead.values().stream().flatMap(List::stream).toList();
+        Edit next = new Edit(dead);
         kept.stream()
                 .filter(it -> speaking.contains(it.node().address()) || isTaken(it, changed))
                 .forEach(next::remove);
         old.stream()
                 .filter(it -> it.isVisible() && !speaking.contains(it.id().address()))
-                .flatMap(MemberCatalog::asLost)
+                .flatMap(MemberCatalog::asDead)
                 .filter(it -> !isTaken(it, all))
                 .limit(MAX_KEPT - kept.size())
                 .forEach(next::add);
         return next.result();
     }
 
-    private static Stream<CatalogEntry> asLost(Member member) {
+    private static Stream<CatalogEntry> asDead(Member member) {
         return member.instances().stream()
                 .filter(it -> it.status() == InstanceStatus.UP && it.port() != 0)
                 .map(it -> new CatalogEntry(member.id(), MemberStatus.DEAD, false, it));
@@ -222,7 +222,7 @@ public final class MemberCatalog implements Catalog {
      */
     List<CatalogEntry> doubtful() {
         List<CatalogEntry> found = new ArrayList<>();
-        for (var byService : List.of(live, lost, held.sites().byService)) {
+        for (var byService : List.of(live, dead, held.sites().byService)) {
             for (List<CatalogEntry> entries : byService.values()) {
                 for (CatalogEntry entry : entries) {
                     if (entry.status() != MemberStatus.ALIVE || entry.isOrphan()) {
@@ -236,7 +236,7 @@ public final class MemberCatalog implements Catalog {
     }
 
     /**
-     * Returns the instances of this site that an earlier catalog had neither as live nor as lost.
+     * Returns the instances of this site that an earlier catalog had neither as live nor as dead.
      */
     List<Instance> arrivalsSince(MemberCatalog earlier) {
         List<Instance> arrivals = new ArrayList<>();
@@ -246,7 +246,7 @@ public final class MemberCatalog implements Catalog {
                         Set<String> known =
                                 Stream.concat(
                                                 find(earlier.live, service).stream(),
-                                                find(earlier.lost, service).stream())
+                                                find(earlier.dead, service).stream())
                                         .map(it -> address(it.instance()))
                                         .collect(Collectors.toSet());
                         entries.stream()
@@ -264,27 +264,27 @@ public final class MemberCatalog implements Catalog {
     MemberCatalog withPortChecks(Map<Instance, PortStatus> next) {
         return next.equals(portChecks)
                 ? this
-                : new MemberCatalog(version + 1, own, held, live, lost, next);
+                : new MemberCatalog(version + 1, own, held, live, dead, next);
     }
 
     /**
-     * Returns the catalog without those of the entries that are lost or orphans. A live node still
+     * Returns the catalog without those of the entries that are dead or orphans. A live node still
      * announces the others, so they stay.
      */
     MemberCatalog without(Set<CatalogEntry> ended) {
         if (ended.isEmpty()) {
             return this;
         }
-        Edit nextLost = new Edit(lost);
+        Edit nextDead = new Edit(dead);
         Set<Instance> orphans = new HashSet<>();
         for (CatalogEntry entry : ended) {
             if (entry.isOrphan()) {
                 orphans.add(entry.instance());
             } else {
-                nextLost.remove(entry);
+                nextDead.remove(entry);
             }
         }
-        return with(own, held.withoutOrphans(orphans), nextLost.result());
+        return with(own, held.withoutOrphans(orphans), nextDead.result());
     }
 
     /**
@@ -302,7 +302,7 @@ public final class MemberCatalog implements Catalog {
     /** Returns the catalog in which the orphans of one holder are a last resort. */
     MemberCatalog afterOrphanTime(HolderEnd end, List<Member> members) {
         return with(
-                own, held.afterOrphanTime(end).withoutReplacedOrphans(List.of(), members), lost);
+                own, held.afterOrphanTime(end).withoutReplacedOrphans(List.of(), members), dead);
     }
 
     /** Returns the held instances of this site that another catalog does not have. */
@@ -318,12 +318,12 @@ public final class MemberCatalog implements Catalog {
     private MemberCatalog with(
             Map<String, List<CatalogEntry>> nextOwn,
             HeldCatalog nextHeld,
-            Map<String, List<CatalogEntry>> nextLost) {
-        if (nextOwn == own && nextHeld == held && nextLost == lost) {
+            Map<String, List<CatalogEntry>> nextDead) {
+        if (nextOwn == own && nextHeld == held && nextDead == dead) {
             return this;
         }
         return new MemberCatalog(
-                version + 1, nextOwn, nextHeld, merge(nextOwn, nextHeld), nextLost, portChecks);
+                version + 1, nextOwn, nextHeld, merge(nextOwn, nextHeld), nextDead, portChecks);
     }
 
     private Map<String, List<CatalogEntry>> merge(
@@ -376,12 +376,12 @@ public final class MemberCatalog implements Catalog {
         return new CatalogEntry(member.id(), status, member.isFlapping(), instance);
     }
 
-    /** Returns whether a live member announces the address of a lost instance. */
-    private static boolean isTaken(CatalogEntry lost, Collection<Member> members) {
-        Instance instance = lost.instance();
+    /** Returns whether a live member announces the address of a dead instance. */
+    private static boolean isTaken(CatalogEntry dead, Collection<Member> members) {
+        Instance instance = dead.instance();
         for (Member member : members) {
             if (member.status().isLive()
-                    && !member.id().equals(lost.node())
+                    && !member.id().equals(dead.node())
                     && (uses(member, instance) || holdsAddressOf(member, instance))) {
                 return true;
             }

@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
  * in lower case as their keys, and no empty lists. Immutable.
  */
 final class SiteCatalog {
-    /** The imports by a name such as {@code orders--us}, sorted by id. */
+    /** The imports by a name such as {@code orders--west}, sorted by id. */
     final Map<String, List<CatalogEntry>> byQualifiedName = new HashMap<>();
 
     /** The imports from all sites by a name such as {@code orders}, in the order of failover. */
@@ -158,7 +158,7 @@ final class SiteCatalog {
         return home;
     }
 
-    /** Returns the names such as {@code orders--us} that appear in the list of services. */
+    /** Returns the names such as {@code orders--west} that appear in the list of services. */
     List<String> listedNames() {
         return byQualifiedName.values().stream()
                 .filter(entries -> entries.stream().anyMatch(it -> remoteOf(it).isListed()))
@@ -167,7 +167,7 @@ final class SiteCatalog {
     }
 
     /**
-     * Returns {@code orders} for a name that ends in this site, such as {@code orders--eu}, and
+     * Returns {@code orders} for a name that ends in this site, such as {@code orders--east}, and
      * null for other names.
      */
     @Nullable String localName(String name) {

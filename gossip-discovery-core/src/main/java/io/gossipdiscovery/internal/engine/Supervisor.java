@@ -125,7 +125,7 @@ public final class Supervisor {
         overdueNanos = dueNanos;
         if (overdueChecks == CHECKS_UNTIL_STUCK) {
             log.error(
-                    "This node has made no progress for 10 s. It learns of no changes, and other nodes avoid it. Its thread is at {}",
+                    "This node has made no progress for 10 s. It learns of no changes, and other nodes treat it as suspect. Its thread is at {}",
                     engine.eventLoop().stackTrace());
         } else if (wasStuck && overdueChecks < CHECKS_UNTIL_STUCK) {
             log.info("This node makes progress again");

@@ -185,7 +185,7 @@ public final class Swim {
             gossiper.memberChanged(change); // gossip the change
             failureDetector.memberChanged(change); // start, shorten or end the suspicion
             sync.memberChanged(change); // keep the seed up to date
-            joiner.memberChanged(change); // look for lost members
+            joiner.memberChanged(change); // look for dead members
             applicationMessages.memberChanged(change); // bring new members up to date
             Member before = change.before();
             Member after = change.after();

@@ -51,7 +51,7 @@ class HistoryLogTest {
     void aMemberWithoutServicesIsNamedByItsAddress() {
         Member member = unknown(node(4, 200), MemberStatus.SUSPECT);
         assertThat(line(new HistoryEntry(Instant.EPOCH, Kind.SUSPECTED, member)))
-                .endsWith(" Node 10.0.0.4:7946 does not answer; callers avoid it");
+                .endsWith(" Node 10.0.0.4:7946 is suspect: it does not reply, so callers prefer other instances");
     }
 
     @Test

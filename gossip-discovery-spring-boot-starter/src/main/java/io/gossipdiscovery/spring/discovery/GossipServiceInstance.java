@@ -31,7 +31,7 @@ public final class GossipServiceInstance implements ServiceInstance {
 
     /**
      * Metadata key for the other site in which an instance runs. The zone of such an instance ends
-     * in the site, as in {@code a--us}. An {@link InstanceFilter} sees neither.
+     * in the site, as in {@code a--west}. An {@link InstanceFilter} sees neither.
      */
     @UnstableApi public static final String SITE = ClientView.SITE;
 
@@ -50,7 +50,7 @@ public final class GossipServiceInstance implements ServiceInstance {
 
     /**
      * Wraps an instance that a caller has found under a name. If it runs in {@linkplain #SITE
-     * another site}, the site is part of its service id for a name such as {@code orders--us}, and
+     * another site}, the site is part of its service id for a name such as {@code orders--west}, and
      * part of its instance id for the plain name.
      */
     @UnstableApi

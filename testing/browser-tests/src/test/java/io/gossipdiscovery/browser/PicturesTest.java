@@ -94,7 +94,7 @@ class PicturesTest {
     }
 
     @Test
-    void spillOverAndASilentSite() throws IOException {
+    void spillOverAndADisconnectedSite() throws IOException {
         cluster.start("cart", "1.14.2", 1, 6);
         cluster.start("edge", "1.2.0", 1, 2);
         cluster.start("orders", "2.4.0", 1, 6);

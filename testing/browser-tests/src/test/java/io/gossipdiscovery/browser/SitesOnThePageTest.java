@@ -23,7 +23,7 @@ class SitesOnThePageTest {
     }
 
     @Test
-    void thePageFollowsSpillOverFailoverAndASilentSite() {
+    void thePageFollowsSpillOverFailoverAndADisconnectedSite() {
         cluster.start("edge", "1.0.0", 1, 1);
         cluster.start("orders", "2.4.0", 1, 3);
         cluster.need("orders-1", 3);
@@ -43,9 +43,9 @@ class SitesOnThePageTest {
         browser.await("h1", "Site us is not fully usable. Reason: us does not export stock.");
 
         cluster.link("edge-1", "us", State.DISCONNECTED, MARKUP);
-        browser.await("h1", "Site us is silent. Reason: " + MARKUP);
+        browser.await("h1", "Site us is disconnected. Reason: " + MARKUP);
         browser.await(".sites .warning", MARKUP);
-        browser.await(".sites", "all kept as a last resort, because the site is silent");
+        browser.await(".sites", "all kept as a last resort, because the site is disconnected");
 
         cluster.link("edge-1", "us", State.LINKED, "");
         cluster.kill("orders-2");

@@ -119,7 +119,7 @@ class AdminServerTest {
     }
 
     @Test
-    void aSickInstanceIsDownUntilItRecovers() {
+    void anUnhealthyInstanceIsDownUntilItRecovers() {
         ConfigurableApplicationContext stock =
                 applications.start(
                         "stock",

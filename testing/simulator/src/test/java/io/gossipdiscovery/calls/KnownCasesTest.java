@@ -32,7 +32,7 @@ class KnownCasesTest {
     /** The load is 30 %. A busy caller makes 50 calls a second, and a quiet one makes two. */
     @ParameterizedTest
     @MethodSource("faults")
-    void oneSickInstanceOfThreeCostsFewCalls(Fault fault, double busyLimit, double quietLimit) {
+    void oneOutlierOfThreeCostsFewCalls(Fault fault, double busyLimit, double quietLimit) {
         Comparison busy = compare(Service.of(3, 4), Traffic.of(3, 150, Work.of(0.024), 5), fault);
         Comparison quiet = compare(Service.of(3, 1), Traffic.of(10, 20, Work.of(0.045), 5), fault);
 

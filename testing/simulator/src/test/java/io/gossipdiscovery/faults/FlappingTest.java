@@ -48,7 +48,7 @@ class FlappingTest {
 
     /** A platform waits longer and longer before it restarts a process that keeps crashing. */
     @RandomSeeds(2)
-    void aProcessThatKeepsCrashingStaysAvoidedHoweverLongItIsDown(long seed) {
+    void aProcessThatKeepsCrashingStaysFlappingHoweverLongItIsDown(long seed) {
         SimCluster cluster = withCrashLoop(seed);
         CallerView view = new CallerView(cluster, FLAPPING);
 
@@ -103,7 +103,7 @@ class FlappingTest {
 
     /** The process pauses for two seconds and runs for 100 ms, as with a heap that is full. */
     @RandomSeeds(3)
-    void aProcessThatKeepsPausingStaysAvoided(long seed) {
+    void aProcessThatKeepsPausingStaysFlapping(long seed) {
         for (int size : new int[] {5, 16, 40}) {
             SimCluster cluster = Scenario.formed(size, seed, "endless pauses");
             for (int i = 0; i < 100; i++) {

@@ -45,7 +45,7 @@ final class SimBridge {
                 TICK_MILLIS,
                 () -> {
                     registry.tick(process.nanoTime());
-                    process.announce(ProblemKind.BRIDGE_IN_DOUBT, registry.suspicion());
+                    process.announce(ProblemKind.BRIDGE_SELF_PRESERVATION, registry.suspicion());
                 });
     }
 

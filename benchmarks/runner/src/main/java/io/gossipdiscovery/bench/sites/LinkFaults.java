@@ -90,12 +90,12 @@ final class LinkFaults {
     }
 
     private static List<Row> cutAndHeal(Sites sites) {
-        Durations silent = new Durations();
+        Durations disconnected = new Durations();
         Durations linked = new Durations();
         for (int i = 0; i < Benchmark.repeats(5); i++) {
             pauseRandomly();
             long cut = sites.wan().cut("eu", "us");
-            silent.add(sites.await("eu", state("us"), "DISCONNECTED") - cut);
+            disconnected.add(sites.await("eu", state("us"), "DISCONNECTED") - cut);
             pauseRandomly();
             long healed = sites.wan().heal("eu", "us");
             linked.add(sites.await("eu", state("us"), "LINKED") - healed);
@@ -103,7 +103,7 @@ final class LinkFaults {
             sites.await("us", links("eu"), "2");
         }
         return List.of(
-                Row.of("link cut: the site is silent for the last node", "%s", silent),
+                Row.of("link cut: the site is disconnected for the last node", "%s", disconnected),
                 Row.of("link healed: the site is linked for the last node", "%s", linked));
     }
 
@@ -115,7 +115,7 @@ final class LinkFaults {
         List<Fact> facts = sites.facts().since(killed);
         return Row.of(
                 "one link node of each site killed",
-                "imports missing %d times, a site silent %d times",
+                "imports missing %d times, a site disconnected %d times",
                 facts.stream().filter(it -> it.topic().startsWith(called(""))).count(),
                 facts.stream().filter(it -> it.value().equals("DISCONNECTED")).count());
     }

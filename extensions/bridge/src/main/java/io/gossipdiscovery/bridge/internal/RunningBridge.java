@@ -48,7 +48,7 @@ public final class RunningBridge implements Bridge {
 
     /** The problems that a bridge announces. They end when it is closed. */
     private static final List<ProblemKind> PROBLEMS =
-            List.of(ProblemKind.BRIDGE_IN_DOUBT, ProblemKind.BRIDGE_FULL, ProblemKind.BRIDGE_OPEN);
+            List.of(ProblemKind.BRIDGE_SELF_PRESERVATION, ProblemKind.BRIDGE_FULL, ProblemKind.BRIDGE_OPEN);
 
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private final EventLoopGroup thread;

@@ -34,7 +34,7 @@ public final class TextSettings {
     /**
      * Reads nothing yet.
      *
-     * @param values returns the value for a name, or an empty text. A list has commas
+     * @param values returns the value for a name, or an empty string. A list has commas
      */
     public TextSettings(UnaryOperator<String> values) {
         this.values = values;

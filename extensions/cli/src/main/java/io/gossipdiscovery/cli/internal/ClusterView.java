@@ -74,7 +74,7 @@ public record ClusterView(Address node, List<Member> members) {
         return route.failover().map(it -> service + ": " + it.text() + how);
     }
 
-    /** Returns the names of all imported services, such as {@code orders--us}. */
+    /** Returns the names of all imported services, such as {@code orders--west}. */
     public static List<String> imported(Catalog catalog) {
         return catalog.sites().stream().flatMap(site -> site.services().stream()).toList();
     }

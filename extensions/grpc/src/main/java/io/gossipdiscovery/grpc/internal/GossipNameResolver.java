@@ -60,7 +60,7 @@ final class GossipNameResolver extends NameResolver {
      * Returns the name that TLS checks. It is the one that the caller has asked for. If it were the
      * instance's host, each member could answer for each service with its own certificate.
      *
-     * <p>The servers of {@code ledger--us} have the certificate of {@code ledger}. Only the text
+     * <p>The servers of {@code ledger--west} have the certificate of {@code ledger}. Only the text
      * decides that, because members say which sites there are.
      */
     @Override

@@ -75,7 +75,7 @@ final class AdminDiscoveryClient implements DiscoveryClient, AutoCloseable {
 
     @Override
     public String description() {
-        return primary.description() + ", with sick and crashed instances";
+        return primary.description() + ", with unhealthy and crashed instances";
     }
 
     @Override

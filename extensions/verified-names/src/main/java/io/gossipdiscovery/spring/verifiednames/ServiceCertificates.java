@@ -79,7 +79,7 @@ final class ServiceCertificates implements CallSecurity, SmartInitializingSingle
         return appliesTo(service) && !includes(allowPlaintext, service);
     }
 
-    /** The name {@code orders} includes {@code orders--us}, but not the other way around. */
+    /** The name {@code orders} includes {@code orders--west}, but not the other way around. */
     private static boolean includes(List<String> names, String service) {
         String withoutSite = ServiceName.parse(service).service();
         return names.stream()
@@ -134,7 +134,7 @@ final class ServiceCertificates implements CallSecurity, SmartInitializingSingle
     }
 
     /**
-     * A call to {@code orders--us} also accepts the name of {@code orders}. Only the text decides
+     * A call to {@code orders--west} also accepts the name of {@code orders}. Only the text decides
      * that, because members say which sites there are.
      */
     private ServiceTls tls(SslBundle bundle, String service) {

@@ -215,7 +215,7 @@ public final class ProblemTracker {
         String summary =
                 switch (problem.kind()) {
                     case TCP_BLOCKED -> "TCP carries no data for %s.";
-                    case BRIDGE_IN_DOUBT -> "The bridge %s keeps instances that may have ended.";
+                    case BRIDGE_SELF_PRESERVATION -> "The bridge %s keeps instances that may have ended.";
                     case BRIDGE_FULL -> "The bridge %s is full.";
                     case BRIDGE_OPEN -> "The bridge %s is open to everybody.";
                     default -> "The node %s has a problem.";

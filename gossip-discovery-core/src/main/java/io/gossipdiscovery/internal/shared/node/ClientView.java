@@ -13,7 +13,7 @@ import java.util.TreeMap;
  * have no field for a site, so the site of an imported instance has to appear in these values.
  * Immutable.
  *
- * @param service ends in the site if the client has asked for a name such as {@code orders--us}
+ * @param service ends in the site if the client has asked for a name such as {@code orders--west}
  * @param id ends in the site if the client has asked for the plain name, because two sites may use
  *     the same ids
  * @param metadata has the entry {@link #SITE}, and a zone that ends in the site, because a zone of

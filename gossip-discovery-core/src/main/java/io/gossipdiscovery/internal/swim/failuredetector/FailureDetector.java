@@ -136,7 +136,7 @@ public final class FailureDetector {
         int reporters = suspicion.reporterCount();
         context.listeners().notify(l -> l.memberSuspected(report, reporters, remainingNanos));
         if (report.evidence() == FailureEvidence.CONNECTION_REFUSED) {
-            membership.avoid(suspect, suspicion);
+            membership.markUnresponsive(suspect, suspicion);
             if (!membership.declareDeadIfProven(suspect, suspicion)) {
                 verifyRefusal(suspect, suspicion);
             }
@@ -146,7 +146,7 @@ public final class FailureDetector {
             context.timers()
                     .schedule(
                             sender.roundTrips().timeoutNanos(suspect, timeoutNanos),
-                            () -> membership.avoid(suspect, suspicion));
+                            () -> membership.markUnresponsive(suspect, suspicion));
         }
     }
 

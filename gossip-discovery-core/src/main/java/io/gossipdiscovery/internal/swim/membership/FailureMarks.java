@@ -24,24 +24,24 @@ final class FailureMarks {
         this.members = members;
     }
 
-    /** Updates the flap penalty of a member to which a rumor is about to be applied. */
+    /** Updates the flap history of a member to which a rumor is about to be applied. */
     void beforeStatusChange(MemberState member, Rumor.StatusRumor rumor) {
         if (rumor.status() == MemberStatus.LEFT) {
-            clearFlapPenalty(member);
+            clearFlapHistory(member);
         } else if (rumor.status() == MemberStatus.DEAD) {
-            cancelFlapPenalty(member); // only the time in which it runs shows that it is stable
+            cancelFlapExpiry(member); // only the time in which it runs shows that it is stable
         } else if (isComeback(member, rumor)) {
-            addFlapPenalty(member);
+            recordReturn(member);
         }
     }
 
-    /** Ends the flap penalty of an address at which only other services run now. */
+    /** Ends the flap history of an address at which only other services run now. */
     void afterMetadataChange(MemberState member) {
-        FlapPenalty penalty = member.flapPenalty;
-        if (penalty != null) {
+        FlapHistory history = member.flapHistory;
+        if (history != null) {
             List<String> services = servicesOf(member);
-            if (!services.isEmpty() && Collections.disjoint(services, penalty.services())) {
-                clearFlapPenalty(member);
+            if (!services.isEmpty() && Collections.disjoint(services, history.services())) {
+                clearFlapHistory(member);
             }
         }
     }
@@ -56,22 +56,22 @@ final class FailureMarks {
         return member.status == MemberStatus.DEAD || isRestart && member.isLive() || endsPause;
     }
 
-    private void addFlapPenalty(MemberState member) {
+    private void recordReturn(MemberState member) {
         int limit = context.config().suspicion().flapLimit();
         if (limit == 0 || isOnThisMachine(member.address())) {
             return;
         }
-        FlapPenalty before = member.flapPenalty;
+        FlapHistory before = member.flapHistory;
         int returns = before == null ? 1 : before.returns() + 1;
         List<String> services = servicesOf(member);
         if (services.isEmpty() && before != null) {
             services = before.services(); // this time, it failed before it registered anything
         }
-        cancelFlapPenalty(member);
+        cancelFlapExpiry(member);
         Timers.Timer end =
                 context.timers()
-                        .schedule(FlapPenalty.STEADY_NANOS, () -> removeFlapPenalty(member));
-        member.flapPenalty = new FlapPenalty(returns, limit, services, end);
+                        .schedule(FlapHistory.STEADY_NANOS, () -> expireFlapHistory(member));
+        member.flapHistory = new FlapHistory(returns, limit, services, end);
     }
 
     private static List<String> servicesOf(MemberState member) {
@@ -84,18 +84,18 @@ final class FailureMarks {
                         .toList();
     }
 
-    private void removeFlapPenalty(MemberState member) {
-        members.update(member, null, false, () -> member.flapPenalty = null);
+    private void expireFlapHistory(MemberState member) {
+        members.update(member, null, false, () -> member.flapHistory = null);
     }
 
-    private void clearFlapPenalty(MemberState member) {
-        cancelFlapPenalty(member);
-        member.flapPenalty = null;
+    private void clearFlapHistory(MemberState member) {
+        cancelFlapExpiry(member);
+        member.flapHistory = null;
     }
 
-    void cancelFlapPenalty(MemberState member) {
-        if (member.flapPenalty != null) {
-            member.flapPenalty.end().cancel();
+    void cancelFlapExpiry(MemberState member) {
+        if (member.flapHistory != null) {
+            member.flapHistory.end().cancel();
         }
     }
 

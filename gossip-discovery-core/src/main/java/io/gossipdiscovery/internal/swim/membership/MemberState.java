@@ -44,7 +44,7 @@ public final class MemberState {
      * callers can avoid an unstable member. Null if none of this happened, or if counting is turned
      * off.
      */
-    @Nullable FlapPenalty flapPenalty;
+    @Nullable FlapHistory flapHistory;
 
     /** Index in {@link MemberList#live}, or -1 if the member is not in that list. */
     int liveIndex = -1;
@@ -246,7 +246,7 @@ public final class MemberState {
 
     public Member snapshot() {
         if (snapshot == null) {
-            boolean isFlapping = flapPenalty != null && flapPenalty.isFlapping();
+            boolean isFlapping = flapHistory != null && flapHistory.isFlapping();
             snapshot =
                     new Member(
                             id,

@@ -216,7 +216,7 @@ public final class Membership {
     }
 
     /** Marks a suspect so that service calls avoid it, unless the suspicion has ended. */
-    public void avoid(MemberState suspect, Suspicion suspicion) {
+    public void markUnresponsive(MemberState suspect, Suspicion suspicion) {
         if (suspect.suspicion == suspicion && !suspicion.isCredible) {
             members.update(suspect, null, false, () -> suspicion.isCredible = true);
         }
@@ -364,7 +364,7 @@ public final class Membership {
     private void forget(MemberState member) {
         members.remove(member); // must run before endStatus, so that listeners get the last status
         endStatus(member);
-        marks.cancelFlapPenalty(member);
+        marks.cancelFlapExpiry(member);
     }
 
     private void drop(Rumor.Metadata rumor, String reason) {

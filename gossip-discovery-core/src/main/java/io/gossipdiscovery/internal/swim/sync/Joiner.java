@@ -125,8 +125,8 @@ public final class Joiner {
         boolean hasPeers = !members.live().isEmpty();
         List<Address> missingSeeds = new ArrayList<>(seeds);
         missingSeeds.removeIf(this::isLive);
-        List<NodeId> lost = lostMembers();
-        if (hasPeers && missingSeeds.isEmpty() && lost.isEmpty()) {
+        List<NodeId> dead = deadMembers();
+        if (hasPeers && missingSeeds.isEmpty() && dead.isEmpty()) {
             return; // nobody is missing, so an idle node need not wake up
         }
         startRoundIn(context.withJitter(pauseNanos()));
@@ -138,15 +138,15 @@ public final class Joiner {
             if (useSeeds) {
                 ping(TransportKind.UDP, pick(missingSeeds, count));
             } else {
-                pick(lost, count).forEach(this::pingLost);
+                pick(dead, count).forEach(this::pingDead);
             }
         } else {
             boolean isTcpRound = rounds % ROUNDS_PER_TCP_ROUND == 0;
             ping(
                     isTcpRound ? TransportKind.TCP : TransportKind.UDP,
                     pick(seeds, MAX_ADDRESSES_PER_ROUND));
-            lost.removeIf(member -> seeds.contains(member.address()));
-            pick(lost, count).forEach(this::pingLost);
+            dead.removeIf(member -> seeds.contains(member.address()));
+            pick(dead, count).forEach(this::pingDead);
         }
     }
 
@@ -163,7 +163,7 @@ public final class Joiner {
         }
     }
 
-    private void pingLost(NodeId member) {
+    private void pingDead(NodeId member) {
         if (members.former().mayBeReused(member.address())) {
             sender.pingFormerMember(member);
         } else {
@@ -176,7 +176,7 @@ public final class Joiner {
      * are both dead and former members, each group gets half of the rounds, so that a large group
      * cannot hide the other one.
      */
-    private List<NodeId> lostMembers() {
+    private List<NodeId> deadMembers() {
         List<NodeId> dead = new ArrayList<>();
         for (MemberState member : members.all()) {
             if (member.status() == MemberStatus.DEAD) {

@@ -288,7 +288,7 @@ class ProblemTrackerTest {
 
         link(State.DISCONNECTED, "");
         pass(1);
-        assertThat(problems).extracting(Problem::summary).containsExactly("Site us is silent.");
+        assertThat(problems).extracting(Problem::summary).containsExactly("Site us is disconnected.");
 
         link(State.EXPORT_ONLY, "");
         pass(10);

@@ -238,7 +238,7 @@ class GoldenBytesTest {
         assertThat(Arrays.toString(FailureEvidence.values()))
                 .startsWith("[NO_REPLY, FROZEN, CONNECTION_REFUSED");
         assertThat(Arrays.toString(SiteLink.State.values()))
-                .startsWith("[LINKED, CONNECTING, SILENT, EXPORT_ONLY");
+                .startsWith("[LINKED, CONNECTING, DISCONNECTED, EXPORT_ONLY");
         assertThat(Arrays.toString(Holding.values()))
                 .startsWith("[BESIDE, ELSEWHERE, OVERDUE, EXPIRED, UNREACHABLE");
         assertThat(Arrays.toString(MemberStatus.values()))

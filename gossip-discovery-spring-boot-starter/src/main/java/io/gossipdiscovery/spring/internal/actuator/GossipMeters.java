@@ -81,7 +81,7 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
         called.put(service, caller);
         updateSites();
         for (boolean isSlow : List.of(false, true)) {
-            gauge("gossip.outlier.instances", running -> countAvoided(caller, isSlow))
+            gauge("gossip.outlier.instances", running -> countOutliers(caller, isSlow))
                     .tags(SERVICE, service, "reason", isSlow ? "slow" : "failing")
                     .description(
                             "Instances that answer this application worse than their siblings, beyond"
@@ -242,7 +242,7 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
                 .count();
     }
 
-    private static long countAvoided(ServiceCaller service, boolean isSlow) {
+    private static long countOutliers(ServiceCaller service, boolean isSlow) {
         return service.caller().statistics(System.nanoTime()).values().stream()
                 .flatMap(it -> it.outlier().stream())
                 .filter(it -> it.isSlow() == isSlow)

@@ -80,14 +80,14 @@ public record SelfDescriptor(
      * @param preset LOCAL or LAN; null if the failure detection settings match none of them
      */
     public record Detection(
-            @Nullable String preset, long avoidedAfterMillis, long removedAfterMillis) {
+            @Nullable String preset, long suspectAfterMillis, long removedAfterMillis) {
         private static final Map<String, NodeConfig> PRESETS =
                 Map.of(
                         "LOCAL", NodeConfig.local(),
                         "LAN", NodeConfig.lan());
 
         static Detection of(NodeConfig config) {
-            Duration avoided =
+            Duration suspect =
                     config.probe()
                             .interval()
                             .plusNanos(
@@ -101,8 +101,8 @@ public record SelfDescriptor(
                             .orElse(null);
             return new Detection(
                     preset,
-                    avoided.toMillis(),
-                    avoided.plus(config.suspicion().minimum()).toMillis());
+                    suspect.toMillis(),
+                    suspect.plus(config.suspicion().minimum()).toMillis());
         }
     }
 

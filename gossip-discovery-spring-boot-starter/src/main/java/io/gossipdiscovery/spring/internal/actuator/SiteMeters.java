@@ -73,7 +73,7 @@ public final class SiteMeters {
                             .tag("state", state.name().toLowerCase(Locale.ROOT))
                             .description(
                                     "1 for the present state of another site: linked, connecting,"
-                                            + " silent or export_only")
+                                            + " disconnected or export_only")
                             .register(registry));
         }
         gauges.add(

@@ -117,7 +117,7 @@ public record SitesDescriptor(
     /**
      * The imports of one service. An ingress counts as the instances behind it.
      *
-     * @param name such as {@code orders--us}
+     * @param name such as {@code orders--west}
      * @param failover whether they also serve the plain name. Then {@code leftOut} is about the
      *     calls to that name
      * @param leftOut how many of the instances get no calls from this application, by reason
@@ -161,7 +161,7 @@ public record SitesDescriptor(
      * @param text such as "2 of 6 here, 67 % of calls go to us"
      * @param here number of instances of this site that get calls
      * @param shares the part of the calls that each other site gets, up to 1
-     * @param lastResort whether even these instances are in doubt, for example in a silent site
+     * @param lastResort whether even these instances are in doubt, for example in a disconnected site
      */
     public record FailoverDescriptor(
             String text, int here, int needed, Map<String, Double> shares, boolean lastResort) {

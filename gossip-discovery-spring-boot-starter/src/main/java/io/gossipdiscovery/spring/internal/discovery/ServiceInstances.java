@@ -53,7 +53,7 @@ public final class ServiceInstances {
     /**
      * Returns the instances to call. The list is the same object for the same route.
      *
-     * @param name what the router was asked for. The instances of {@code orders--eu} have another
+     * @param name what the router was asked for. The instances of {@code orders--east} have another
      */
     public List<ServiceInstance> of(String name, Route route) {
         List<Instance> instances = route.instances();

@@ -108,7 +108,7 @@ class ActuatorTest {
                         Map.of(
                                 "preset",
                                 "LOCAL",
-                                "avoidedAfterMillis",
+                                "suspectAfterMillis",
                                 950,
                                 "removedAfterMillis",
                                 2450));

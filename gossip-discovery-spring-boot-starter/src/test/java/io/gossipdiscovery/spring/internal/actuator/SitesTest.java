@@ -61,7 +61,7 @@ class SitesTest {
 
     /** One test, because the start of an application takes long. */
     @Test
-    void aSiteAppearsTakesCallsAndFallsSilent(CapturedOutput log) {
+    void aSiteAppearsTakesCallsAndDisconnects(CapturedOutput log) {
         shop.addApplicationListener(
                 ApplicationListener.forPayload(
                         (Object event) -> {
@@ -84,7 +84,7 @@ class SitesTest {
                 .until(log::getOut, it -> it.contains("Calls to orders leave this site: 2 of 6"));
         noneFailover();
         anotherRegistryComesFirst();
-        theSiteFallsSilent();
+        theSiteDisconnects();
         await().atMost(LIMIT)
                 .untilAsserted(() -> assertThat(events).endsWith("us LINKED", "us DISCONNECTED"));
         theMetersGoWithTheSite();
@@ -152,20 +152,20 @@ class SitesTest {
         called.add("orders", Found.BY_GOSSIP, Instant.now());
     }
 
-    private void theSiteFallsSilent() {
+    private void theSiteDisconnects() {
         String version = JsonPath.read(get("gossip"), "$.version");
 
         announce(State.DISCONNECTED, "us uses another key");
 
         awaitField("gossip?version=" + version, "$.sites.others[0].state", "DISCONNECTED");
         awaitField("gossip/orders", "$.state", "NO_REPLY");
-        awaitField("health", "$.components.gossip.details.sites.us", "silent");
+        awaitField("health", "$.components.gossip.details.sites.us", "disconnected");
         awaitField(
                 "health",
                 "$.components.gossip.details.problems[?(@ =~ /Site.*/)]",
-                List.of("Site us is silent. Reason: us uses another key."));
+                List.of("Site us is disconnected. Reason: us uses another key."));
         awaitField("health", "$.components.gossip.status", "UP");
-        awaitMeter("gossip_site_state", "silent", 1);
+        awaitMeter("gossip_site_state", "disconnected", 1);
         awaitMeter("gossip_site_state", "linked", 0);
     }
 

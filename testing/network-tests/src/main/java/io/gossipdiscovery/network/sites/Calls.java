@@ -3,7 +3,7 @@ package io.gossipdiscovery.network.sites;
 /**
  * The result of a series of calls.
  *
- * @param firstFailure why the first failed call failed, or an empty text if none did
+ * @param firstFailure why the first failed call failed, or an empty string if none did
  */
 public record Calls(int total, int failed, String firstFailure) {
     static final Calls NONE = new Calls(0, 0, "");

@@ -4,7 +4,7 @@ package io.gossipdiscovery.network.sites;
  * Something that a node knows from now on. A {@link SiteProcess} prints it as one line.
  *
  * @param nanos time on the monotonic clock, which all processes of a machine share
- * @param value an empty text if the topic no longer exists
+ * @param value an empty string if the topic no longer exists
  */
 public record Fact(long nanos, String site, int node, String topic, String value) {
     static final String SEPARATOR = "\t";

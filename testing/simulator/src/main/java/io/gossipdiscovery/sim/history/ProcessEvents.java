@@ -64,7 +64,7 @@ public final class ProcessEvents {
         published.put(event.number(), nowNanos);
     }
 
-    /** Returns what is wrong with an event that this process receives, or an empty text. */
+    /** Returns what is wrong with an event that this process receives, or an empty string. */
     String receives(ProcessEvents publisher, UserEvent event) {
         TreeSet<Long> earlier = received.computeIfAbsent(publisher, p -> new TreeSet<>());
         Long publishedNanos = publisher.published.get(event.number());

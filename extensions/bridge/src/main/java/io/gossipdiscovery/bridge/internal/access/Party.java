@@ -5,7 +5,7 @@ package io.gossipdiscovery.bridge.internal.access;
  *
  * @param name identifies a token without revealing it, or is the client's IP address on a port
  *     without tokens
- * @param credential the hash of the token, or an empty text. Unlike the name, it differs between
+ * @param credential the hash of the token, or an empty string. Unlike the name, it differs between
  *     weak tokens with the same rights, and never leaves the bridge
  * @param mayRegister the services that the client may register and change
  * @param maySetTags whether its instances may have Consul tags, from which proxies create routes

@@ -109,7 +109,7 @@ public final class EurekaApi implements Handler {
 
     private void tick() {
         registry.tick(System.nanoTime());
-        node.held().announce(ProblemKind.BRIDGE_IN_DOUBT, registry.suspicion());
+        node.held().announce(ProblemKind.BRIDGE_SELF_PRESERVATION, registry.suspicion());
         node.held().announce(ProblemKind.BRIDGE_FULL, registry.fullParty().map(FULL::formatted));
         listing.refresh();
     }

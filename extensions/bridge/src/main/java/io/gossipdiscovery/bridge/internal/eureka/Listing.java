@@ -268,7 +268,7 @@ final class Listing {
         };
     }
 
-    /** Gives an instance the name that the client has asked for, such as {@code orders--eu}. */
+    /** Gives an instance the name that the client has asked for, such as {@code orders--east}. */
     private EurekaRegistration named(String service, CatalogEntry entry, EurekaRegistration it) {
         if (!service.equalsIgnoreCase(it.instance().service())) {
             try {

@@ -115,7 +115,7 @@ public record Request(
         return head.method().name().equals("HEAD") ? "GET" : head.method().name();
     }
 
-    /** Returns all values of a header, joined by commas, or an empty text. */
+    /** Returns all values of a header, joined by commas, or an empty string. */
     public String header(String name) {
         return String.join(",", head.headers().getAll(name));
     }

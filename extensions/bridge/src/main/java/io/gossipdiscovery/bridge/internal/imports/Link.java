@@ -85,7 +85,7 @@ public final class Link {
                         if (report.state() == State.LINKED) {
                             imports.checkStandby(nowNanos);
                         } else {
-                            imports.releaseSuspended();
+                            imports.releaseUnreachable();
                         }
                     } else if (report.state() == State.CONNECTING && !context.node().isJoining()) {
                         state = new LinkState(report.home(), config.site(), nowNanos);
@@ -181,7 +181,7 @@ public final class Link {
 
     /**
      * Puts a site that does not answer behind the others. If all link nodes here end, all sites are
-     * silent, and callers then stay with one that has worked until then.
+     * disconnected, and callers then stay with one that has worked until then.
      */
     private int order(State next) {
         if (state == null) {
@@ -196,7 +196,7 @@ public final class Link {
         String effect =
                 switch (next) {
                     case LINKED -> "works";
-                    case DISCONNECTED -> "is silent, and this node keeps its imports";
+                    case DISCONNECTED -> "is disconnected, and this node keeps its imports";
 
                     default -> "does not work yet, and this node tries again";
                 };
@@ -209,7 +209,7 @@ public final class Link {
         }
     }
 
-    /** Keeps the timers alive. A link that cannot apply answers becomes silent. */
+    /** Keeps the timers alive. A link that cannot apply answers becomes disconnected. */
     private void guarded(Runnable step) {
         try {
             step.run();

@@ -12,8 +12,8 @@ import java.util.Map;
  * problem and the round trip change rarely. Has no clock, and is not thread-safe.
  */
 final class LinkState {
-    /** Time without an answer after which a site is silent. All nodes know that within 3 s. */
-    static final Duration SILENT_AFTER = Duration.ofMillis(2700);
+    /** Time without an answer after which a site is disconnected. All nodes know that within 3 s. */
+    static final Duration DISCONNECTED_AFTER = Duration.ofMillis(2700);
 
     /** Maximum time that counts between two ticks. The rest was a pause of this node. */
     private static final long MAX_TICK_NANOS = Duration.ofMillis(500).toNanos();
@@ -59,13 +59,13 @@ final class LinkState {
     void tick(long nowNanos) {
         silenceNanos += Math.min(nowNanos - tickNanos, MAX_TICK_NANOS);
         tickNanos = nowNanos;
-        update(silenceNanos >= SILENT_AFTER.toNanos() ? State.DISCONNECTED : state, nowNanos);
+        update(silenceNanos >= DISCONNECTED_AFTER.toNanos() ? State.DISCONNECTED : state, nowNanos);
     }
 
     /**
      * Records a valid answer, whose instances the node holds now.
      *
-     * @param importProblem what is wrong with single services, or an empty text
+     * @param importProblem what is wrong with single services, or an empty string
      */
     void answered(long nowNanos, Duration roundTrip, String importProblem) {
         this.importProblem = importProblem;

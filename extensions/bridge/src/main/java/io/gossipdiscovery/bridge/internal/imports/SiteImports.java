@@ -179,7 +179,7 @@ final class SiteImports {
      * of them. Call it while the link is silent. The nodes that know them go on with their own
      * checks.
      */
-    void releaseSuspended() {
+    void releaseUnreachable() {
         for (Map.Entry<Instance, PortStatus> check : node.catalog().portChecks().entrySet()) {
             Instance.Key key = check.getKey().key();
             if (check.getValue() == PortStatus.UNREACHABLE && imports.containsKey(key)) {
@@ -188,7 +188,7 @@ final class SiteImports {
         }
     }
 
-    /** Returns what is wrong with single services, or an empty text. */
+    /** Returns what is wrong with single services, or an empty string. */
     String problem(Answer answer) {
         List<String> all = new ArrayList<>();
         add(all, site + " does not export ", answer.notExported());

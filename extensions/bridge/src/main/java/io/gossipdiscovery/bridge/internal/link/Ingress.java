@@ -49,7 +49,7 @@ public final class Ingress {
 
     private static BridgeSettingException wrong(String problem) {
         return new BridgeSettingException(
-                "{address} %s. Write one such as https://{service}.eu.example.com, with or without a port, and without a path."
+                "{address} %s. Write one such as https://{service}.east.example.com, with or without a port, and without a path."
                         .formatted(problem));
     }
 

@@ -57,7 +57,7 @@ public record SiteSettings(
      * @param keyFile has the keys of this pair of sites
      * @param urls where the link nodes of the other site listen. Imports need them
      * @param exports the services that the other site may import
-     * @param imports the services that are listed under names such as {@code ledger--us}
+     * @param imports the services that are listed under names such as {@code ledger--west}
      * @param failover the services whose calls go to the other site while this one has too few
      *     instances
      */
@@ -135,7 +135,7 @@ public record SiteSettings(
         String name = text(values, setting).orElse("");
         require(
                 SiteLink.isName(name),
-                "{%s} is '%s'. Write the name of a site, such as eu-1: up to 32 lower-case letters, digits and single hyphens, with a letter first.",
+                "{%s} is '%s'. Write the name of a site, such as east-1: up to 32 lower-case letters, digits and single hyphens, with a letter first.",
                 setting,
                 name);
         return name;

@@ -71,7 +71,7 @@ public final class ClusterRegistrations {
     }
 
     /** Returns whether another bridge does not reply, or has ended since the last call. */
-    boolean hasLostHolder() {
+    boolean hasDeadHolder() {
         Set<NodeId> ended = new HashSet<>(otherHolders);
         otherHolders = new HashSet<>();
         for (Member member : node.members()) {

@@ -39,7 +39,7 @@ public final class Lease {
 
     boolean isEnded;
 
-    /** The credential with which the client has last spoken to this bridge, or an empty text. */
+    /** The credential with which the client has last spoken to this bridge, or an empty string. */
     String credential = "";
 
     private Instance packed;

@@ -318,13 +318,13 @@ public final class Registry {
     /** Lets the time of the leases pass. Call it at least once a second. */
     public void tick(long nowNanos) {
         clock.tick(nowNanos, node.isIsolated());
-        boolean hasLostHolder = cluster.hasLostHolder();
+        boolean hasDeadHolder = cluster.hasDeadHolder();
         isPreserving = cluster.lacksManyHeartbeats();
         for (Lease lease : List.copyOf(leases.values())) {
             if (!isCurrent(lease)) {
                 continue;
             }
-            if (hasLostHolder && lease.port.verdict == Verdict.NONE) {
+            if (hasDeadHolder && lease.port.verdict == Verdict.NONE) {
                 lease.extend(clock.seconds()); // its heartbeats may have gone there
             }
             // An expired copy would take the place of another bridge's copy when that bridge stops.

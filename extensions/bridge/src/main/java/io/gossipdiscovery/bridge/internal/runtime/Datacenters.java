@@ -44,7 +44,7 @@ public final class Datacenters {
 
     /**
      * Returns the site that a name in lower case stands for, or null if it is unknown. Returns an
-     * empty text for this cluster if it is no site.
+     * empty string for this cluster if it is no site.
      */
     public @Nullable String siteOf(String datacenter) {
         if (datacenter.equals(config.datacenter()) || home.equals(Optional.of(datacenter))) {

@@ -66,7 +66,7 @@ public final class ServiceAliases {
 
     /**
      * Returns the further names of an instance. An import has none if the client has asked for a
-     * name such as {@code orders--us}.
+     * name such as {@code orders--west}.
      */
     public List<String> of(String askedName, CatalogEntry entry) {
         if (entry.site().isEmpty()) {

@@ -22,7 +22,7 @@ class HostAddressesTest {
     private static final Instance DB = Instance.of("db", "1", "db", 80);
     private static final long MINUTE = Duration.ofMinutes(1).toNanos();
 
-    /** What the next lookups find. An empty text is a failure. Without one, a lookup hangs. */
+    /** What the next lookups find. An empty string is a failure. Without one, a lookup hangs. */
     private final BlockingQueue<String> results = new LinkedBlockingQueue<>();
 
     private final AtomicInteger lookUps = new AtomicInteger();

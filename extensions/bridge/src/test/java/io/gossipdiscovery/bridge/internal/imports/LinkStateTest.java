@@ -31,7 +31,7 @@ class LinkStateTest {
     }
 
     @Test
-    void aSiteIsSilentWithinThreeSecondsAndStaysSo() {
+    void aSiteIsDisconnectedWithinThreeSecondsAndStaysSo() {
         answer(80, "");
         pass(2600);
         assertThat(link.state()).isEqualTo(State.LINKED);

@@ -74,7 +74,7 @@ public final class Gossip implements Callable<Integer>, SharedOptions {
 
     /** Cells of a table that need attention. */
     private static final Pattern PROBLEMS =
-            Pattern.compile("(?m)(?<=^|  )(dead|suspect|down|out of service|silent|lost)(?=  |$)");
+            Pattern.compile("(?m)(?<=^|  )(dead|suspect|down|out of service|disconnected)(?=  |$)");
 
     /** A key of the cluster, which a user may give as an argument by mistake. */
     private static final Pattern KEY = Pattern.compile("[A-Za-z0-9+/]{43}=");

@@ -24,7 +24,7 @@ import java.util.TreeMap;
         description = {
             "Waits until callers know new instances of a service, for example during a deployment.",
             "The answer is yes as soon as all nodes would call them.",
-            "Instances of another site count only for a name with that site, such as orders--us."
+            "Instances of another site count only for a name with that site, such as orders--west."
         })
 final class WaitCommand extends ClusterCommand {
     private static final long INTERVAL_MILLIS = 250;

@@ -28,7 +28,7 @@ class ExitCodesTest {
     @ParameterizedTest
     @CsvSource({
         "BRIDGE_FULL, is full, 1",
-        "BRIDGE_IN_DOUBT, keeps instances, 1",
+        "BRIDGE_SELF_PRESERVATION, keeps instances, 1",
         "BRIDGE_OPEN, is open, 0"
     })
     void aProblemOfABridge(ProblemKind kind, String words, int codeOfServices) {

@@ -51,7 +51,7 @@ export interface ClusterDescriptor {
 
 export interface Detection {
     preset?: string;
-    avoidedAfterMillis: number;
+    suspectAfterMillis: number;
     removedAfterMillis: number;
 }
 
@@ -276,7 +276,7 @@ export type ProblemKind =
     | 'LAST_RESORT'
     | 'SITE_IMPAIRED'
     | 'TCP_BLOCKED'
-    | 'BRIDGE_IN_DOUBT'
+    | 'BRIDGE_SELF_PRESERVATION'
     | 'BRIDGE_FULL'
     | 'BRIDGE_OPEN';
 

@@ -208,7 +208,7 @@ function drawHeader({ cluster, query, failedSince, now }) {
                     : html`<kbd>/</kbd>`}
             </label>
             <span class="live soft">
-                <span class=${failedSince ? 'light lost' : 'light'}></span>
+                <span class=${failedSince ? 'light danger' : 'light'}></span>
                 ${failedSince ? 'No reply' : html`<span class="word">Live, </span>${clockWithSeconds(now)}`}
             </span>
         </header>`;

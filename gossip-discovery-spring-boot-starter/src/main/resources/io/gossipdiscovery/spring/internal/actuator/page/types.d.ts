@@ -65,7 +65,7 @@ export interface State {
     isUp?: boolean; // whether the instance says so, and its node replies
     isPlanned?: boolean;
     isNotReplying?: boolean;
-    isLost?: boolean;
+    isDownOrDead?: boolean;
 }
 
 export type Row = [service: string, instances: Instance[]];

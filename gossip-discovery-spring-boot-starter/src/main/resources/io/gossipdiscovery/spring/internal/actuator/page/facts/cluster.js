@@ -211,15 +211,15 @@ export function callable(instances) {
 }
 
 /**
- * Returns how many instances are missing: those that were lost, less those that started since.
+ * Returns how many instances are missing: those that were failed, less those that started since.
  *
  * @param {Instance[]} instances
  */
 export function countMissing(instances) {
-    const lost = instances.filter(it => STATES[it.state].isLost);
-    const first = Math.min(...lost.map(it => it.since ?? 0));
+    const failed = instances.filter(it => STATES[it.state].isDownOrDead);
+    const first = Math.min(...failed.map(it => it.since ?? 0));
     const replaced = instances.filter(it => STATES[it.state].isUp && it.started > first).length;
-    return Math.max(0, lost.length - replaced);
+    return Math.max(0, failed.length - replaced);
 }
 
 /**

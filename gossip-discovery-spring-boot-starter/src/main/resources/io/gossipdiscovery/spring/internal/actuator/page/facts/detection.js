@@ -29,7 +29,7 @@ export function findPhases(it, steps, now) {
         phases.unshift({ name: 'no reply', color: 'no-reply', millis: suspected.at - probe.at + probe.millis });
     }
     if (died) {
-        phases.push({ name: 'dead', color: 'lost', millis: now - died.at });
+        phases.push({ name: 'dead', color: 'danger', millis: now - died.at });
     }
     return phases;
 }
@@ -109,7 +109,7 @@ function describeStep(step, self, suspected, names) {
         case 'SUSPECTED': {
             const others = step.by.filter(name => name !== self);
             return [
-                step.isFirstDoubt && { at, color: 'doubt', text: '*Suspect.* Callers avoid it unless it refutes this.' },
+                step.isFirstDoubt && { at, color: 'doubt', text: '*Suspect.* Callers prefer other instances unless it refutes this.' },
                 others.length > 0 && { at, text: `${names(others)} got ${whatTheyGot(step.evidence)}.` },
             ].filter(line => line !== false);
         }
@@ -118,7 +118,7 @@ function describeStep(step, self, suspected, names) {
                 step.evidence === 'CONNECTION_REFUSED'
                     ? 'because its process has ended'
                     : `after ${exactDuration(at - (suspected ?? step).at)} without a reply`;
-            return [{ at, color: 'lost', text: `*Declared dead* by ${names(step.by)}, ${reason}.` }];
+            return [{ at, color: 'danger', text: `*Declared dead* by ${names(step.by)}, ${reason}.` }];
         }
         case 'REPLY': {
             const path = { UDP: 'by UDP', TCP: 'by TCP', HELPER: 'through another member' }[step.path ?? 'UDP'];

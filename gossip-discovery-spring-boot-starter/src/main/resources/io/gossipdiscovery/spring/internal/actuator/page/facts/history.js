@@ -39,7 +39,7 @@ const EVENT_SHAPES = {
     RETURNED: 'up',
     FLAPPING: 'flapping',
     EJECTED: 'ejected',
-    OUTLIER: 'avoided',
+    OUTLIER: 'outlier',
     PUBLISHED: 'up',
     DISAGREED: 'differs',
     AGREED: 'up',

@@ -10,7 +10,7 @@ export const SITE_STATES = {
     LINKED: { label: 'linked', shape: 'up', works: true },
     EXPORT_ONLY: { label: 'export only', shape: 'elsewhere', works: true },
     CONNECTING: { label: 'connecting', shape: 'starting' },
-    DISCONNECTED: { label: 'silent', shape: 'suspect' },
+    DISCONNECTED: { label: 'disconnected', shape: 'suspect' },
 };
 
 /**
@@ -20,7 +20,7 @@ export const SITE_STATES = {
  */
 const REASONS = {
     STANDBY: 'on standby',
-    SITE_DISCONNECTED: 'kept as a last resort, because the site is silent',
+    SITE_DISCONNECTED: 'kept as a last resort, because the site is disconnected',
     SITE_DRAINED: 'kept as a last resort, because the site is drained',
     UNREACHABLE: 'not called, because a check could not connect',
     EJECTED: 'ejected by this application',
@@ -53,7 +53,7 @@ export function siteStateText({ state, since, roundTripMillis: millis }, now) {
 }
 
 /**
- * Returns what a weight below 100 means, or an empty text.
+ * Returns what a weight below 100 means, or an empty string.
  *
  * @param {string} subject the name of the site
  * @param {number} weight

@@ -18,13 +18,13 @@ export const STATES = {
     DRAINING: { label: 'draining', shape: 'draining', isPlanned: true },
     OUT_OF_SERVICE: { label: 'out of service', shape: 'out-of-service', isPlanned: true },
     UNKNOWN: { label: 'unknown status', shape: 'out-of-service', isPlanned: true },
-    OUTLIER: { label: 'avoided', shape: 'avoided', isUp: true },
+    OUTLIER: { label: 'outlier', shape: 'outlier', isUp: true },
     EJECTED: { label: 'ejected', shape: 'ejected' },
     FLAPPING: { label: 'flapping', shape: 'flapping' },
     SUSPECT: { label: 'suspect', shape: 'suspect', isNotReplying: true },
     FROZEN: { label: 'frozen', shape: 'frozen', isNotReplying: true },
-    DOWN: { label: 'down', shape: 'down', isLost: true },
-    DEAD: { label: 'dead', shape: 'dead', isLost: true },
+    DOWN: { label: 'down', shape: 'down', isDownOrDead: true },
+    DEAD: { label: 'dead', shape: 'dead', isDownOrDead: true },
 };
 
 /** A death counts as recent for this time. */
@@ -76,8 +76,8 @@ export function reasonText(instances, now) {
         return whyFewerCalls(first);
     }
     if (first.callable) {
-        const isPenalty = first.state === 'FLAPPING' || first.state === 'EJECTED';
-        const state = isPenalty ? 'Has failed lately.' : stateReasonText(instances, now);
+        const hasFailedRecently = first.state === 'FLAPPING' || first.state === 'EJECTED';
+        const state = hasFailedRecently ? 'Has failed lately.' : stateReasonText(instances, now);
         return `${state} Gets calls, because there are too few better instances.`;
     }
     switch (first.reason) {
@@ -99,7 +99,7 @@ export function reasonText(instances, now) {
 }
 
 /**
- * Returns which member holds an instance, or an empty text if the instance is a member's own.
+ * Returns which member holds an instance, or an empty string if the instance is a member's own.
  *
  * @param {Instance} it
  */

@@ -39,25 +39,25 @@ function lineOfAll(all) {
 }
 
 /**
- * Returns the sentence for avoided instances. It has no figures, because screen readers would read each change.
+ * Returns the sentence for outliers instances. It has no figures, because screen readers would read each change.
  *
  * @param {Cluster} cluster
- * @param {Instance[]} avoided
+ * @param {Instance[]} outliers
  */
-export function avoidedSentence({ instances }, avoided) {
-    if (!avoided.length) {
+export function outlierSentence({ instances }, outliers) {
+    if (!outliers.length) {
         return undefined;
     }
-    const [{ name, label, service, calls }] = avoided;
-    const time = clock(Math.min(...avoided.flatMap(it => it.since ?? [])));
+    const [{ name, label, service, calls }] = outliers;
+    const time = clock(Math.min(...outliers.flatMap(it => it.since ?? [])));
     const others = callable(instances).filter(it => it.service === service && it.state !== 'OUTLIER').length;
     const link = html`<button class="link" data-show=${name}>${label}</button>`;
     return {
         fact:
-            avoided.length === 1
+            outliers.length === 1
                 ? html`${link} has been ${calls?.state === 'SLOW' ? 'slow' : 'failing calls'} since ${time}.`
-                : `${avoided.length} instances have been slow or failing since ${time}.`,
-        effect: avoided.every(it => it.service === service)
+                : `${outliers.length} instances have been slow or failing since ${time}.`,
+        effect: outliers.every(it => it.service === service)
             ? `This application prefers the other ${others === 1 ? 'instance' : countOf(others, 'instance')} of ${service}.`
             : 'This application prefers the other instances of these services.',
     };

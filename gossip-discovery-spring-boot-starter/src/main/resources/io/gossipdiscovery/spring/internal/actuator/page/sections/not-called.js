@@ -99,8 +99,8 @@ function listCauses(instances, { rollouts, now }) {
  * @param {number} now
  */
 function urgency([first], now) {
-    const { isLost, isPlanned } = STATES[first.state];
-    if (isLost) {
+    const { isDownOrDead, isPlanned } = STATES[first.state];
+    if (isDownOrDead) {
         return first.since && now - first.since < RECENT_DEATH ? 0 : 2;
     }
     return isPlanned || first.state === 'UP' ? 3 : 1;

@@ -5,7 +5,7 @@ import { similarService } from '../facts/search.js';
 import { RECENT_DEATH, STATES, stateText } from '../facts/states.js';
 import { clock, clockWithSeconds, countOf, duration, listOf, SECOND } from '../facts/text.js';
 import { html } from '../lib/draw.js';
-import { avoidedSentence } from './called-less.js';
+import { outlierSentence } from './called-less.js';
 import { problemSentence } from './problems.js';
 import { failoverSentence, foundSitesSentence } from './sites.js';
 
@@ -45,7 +45,7 @@ function findSentence(view) {
         disagreement(view) ??
         problemSentence(view.problems[0]) ??
         rolloutProgress(view) ??
-        lostServices(view) ??
+        unavailableServices(view) ??
         unknownServices(view) ??
         allWell(view)
     );
@@ -71,10 +71,10 @@ function cutOff(view) {
         return { fact: `${failure}.`, effect: 'It shows what it knew before.' };
     }
     if (isolatedSince) {
-        const lost = lostServices(view);
+        const failed = unavailableServices(view);
         return {
             fact: `This node has had no reply from any member since ${clock(Date.parse(isolatedSince))}.`,
-            effect: html`It shows what it knew then.${lost && html` ${lost.fact}`}`,
+            effect: html`It shows what it knew then.${failed && html` ${failed.fact}`}`,
         };
     }
     return unreached
@@ -91,12 +91,12 @@ function cutOff(view) {
  */
 function findTrouble(view) {
     const { cluster, instances, now } = view;
-    const dead = instances.filter(it => STATES[it.state].isLost && it.since && now - it.since < RECENT_DEATH);
+    const dead = instances.filter(it => STATES[it.state].isDownOrDead && it.since && now - it.since < RECENT_DEATH);
     const notReplying = instances.filter(
         it => STATES[it.state].isNotReplying && it.since && now - it.since >= LONG_NO_REPLY,
     );
-    const avoided = instances.filter(it => it.state === 'OUTLIER' );
-    const isLatest = avoided.some(it => [...dead, ...notReplying].every(lost => (lost.since ?? 0) < (it.since ?? 0)));
+    const outliers = instances.filter(it => it.state === 'OUTLIER' );
+    const isLatest = outliers.some(it => [...dead, ...notReplying].every(failed => (failed.since ?? 0) < (it.since ?? 0)));
     const oldNews = new Set(view.absent.map(it => it.name).filter(name => isOldNews(view, name)));
     const present = instances.filter(it => !cluster.failovers.has(it.service) && !oldNews.has(it.service));
     // A bridge may be open for months, so that must not hide what has just happened.
@@ -104,12 +104,12 @@ function findTrouble(view) {
     return (
         failingCalls(view) ??
         (problem && (failoverSentence(view) ?? problem)) ??
-        alarm(lostServices(view, name => !oldNews.has(name)) ?? lostHalf(present, now)) ??
+        alarm(unavailableServices(view, name => !oldNews.has(name)) ?? lostHalf(present, now)) ??
         failoverSentence(view) ??
         startingServices(view) ??
-        avoidedSentence(cluster, isLatest ? avoided : []) ??
-        lostInstances(cluster, dead, ['died at', 'were lost, the last at'], Math.max) ??
-        lostInstances(cluster, notReplying, ['has not replied since', 'have not replied since'], Math.min)
+        outlierSentence(cluster, isLatest ? outliers : []) ??
+        failedInstances(cluster, dead, ['died at', 'are dead or down, the last at'], Math.max) ??
+        failedInstances(cluster, notReplying, ['has not replied since', 'have not replied since'], Math.min)
     );
 }
 
@@ -127,7 +127,7 @@ function failingCalls(view) {
         worst
             ? name.toLowerCase() === worst.subject.toLowerCase()
             : view.absent.some(it => it.name === name && view.now - (it.failingSince ?? 0) < UNTIL_LISTED);
-    return alarm(lostServices(view, isAbout) ?? unknownServices(view, isAbout)) ?? problemSentence(worst);
+    return alarm(unavailableServices(view, isAbout) ?? unknownServices(view, isAbout)) ?? problemSentence(worst);
 }
 
 /**
@@ -184,17 +184,17 @@ function isStarting([, all]) {
  * @param {View} view
  * @param {(service: string) => boolean} counts
  */
-function lostServices(view, counts = () => true) {
-    const lost = withoutCalls(view).filter(row => !isStarting(row) && counts(row[0]));
+function unavailableServices(view, counts = () => true) {
+    const failed = withoutCalls(view).filter(row => !isStarting(row) && counts(row[0]));
     const unknown = view.absent.filter(it => it.state === 'UNKNOWN').map(it => it.name);
     const more = unknown.length > 0 && html` So do calls to ${drawNames(unknown, 'unknown names')}.`;
-    if (lost.length > 1) {
+    if (failed.length > 1) {
         return {
-            fact: html`${drawNames(lost.map(([name]) => name))} have no healthy instance.`,
+            fact: html`${drawNames(failed.map(([name]) => name))} have no healthy instance.`,
             effect: html`Calls to them fail.${more}`,
         };
     }
-    return lost
+    return failed
         .map(([service, all]) => {
             const absent = view.absent.find(it => it.name === service);
             const since = Math.max(absent?.since ?? 0, ...all.map(it => it.since ?? 0));
@@ -254,7 +254,7 @@ function drawNames(names, plural = 'services') {
 }
 
 /**
- * A service or zone that lost half of its instances, and at least two.
+ * A service or zone that failed half of its instances, and at least two.
  *
  * @param {Instance[]} instances
  * @param {number} now
@@ -266,7 +266,7 @@ function lostHalf(instances, now) {
     if (!all) {
         return undefined;
     }
-    const since = Math.min(...all.filter(it => STATES[it.state].isLost).map(it => it.since ?? now));
+    const since = Math.min(...all.filter(it => STATES[it.state].isDownOrDead).map(it => it.since ?? now));
     return {
         fact: `${name} has lost ${countMissing(all)} of ${all.length} instances since ${clock(since)}.`,
         effect: `Calls go to the other ${callable(all).length}.`,
@@ -275,33 +275,33 @@ function lostHalf(instances, now) {
 
 /**
  * @param {Cluster} cluster
- * @param {Instance[]} lost
+ * @param {Instance[]} failed
  * @param {[string, string]} verbs what happened, for one instance and for several
  * @param {(...times: number[]) => number} pickTime
  */
-function lostInstances(cluster, lost, [verb, verbOfSeveral], pickTime) {
-    if (!lost.length) {
+function failedInstances(cluster, failed, [verb, verbOfSeveral], pickTime) {
+    if (!failed.length) {
         return undefined;
     }
-    const time = clock(pickTime(...lost.flatMap(it => it.since ?? [])));
-    const [first] = lost;
+    const time = clock(pickTime(...failed.flatMap(it => it.since ?? [])));
+    const [first] = failed;
     const name = html`<button class="link" data-show=${first.name}>${first.label}</button>`;
     return {
         fact:
-            lost.length === 1
+            failed.length === 1
                 ? html`${name} ${first.state === 'DOWN' ? 'has been unhealthy since' : verb} ${time}.`
-                : `${lost.length} instances ${verbOfSeveral} ${time}.`,
-        effect: whereCallsGo(cluster, lost),
+                : `${failed.length} instances ${verbOfSeveral} ${time}.`,
+        effect: whereCallsGo(cluster, failed),
     };
 }
 
 /**
  * @param {Cluster} cluster
- * @param {Instance[]} lost
+ * @param {Instance[]} failed
  */
-function whereCallsGo({ instances, absent }, lost) {
-    const [{ service }] = lost;
-    if (lost.some(it => it.service !== service)) {
+function whereCallsGo({ instances, absent }, failed) {
+    const [{ service }] = failed;
+    if (failed.some(it => it.service !== service)) {
         return 'Calls go to the other instances of these services.';
     }
     const count = callable(instances.filter(it => it.service === service)).length;
@@ -379,7 +379,7 @@ function searchResult(view) {
     const { cluster, instances, absent, query, now } = view;
     const outage =
         failingCalls(view) ??
-        alarm(lostServices(view) ?? unknownServices(view)) ??
+        alarm(unavailableServices(view) ?? unknownServices(view)) ??
         failoverSentence(view) ??
         problemSentence(view.problems[0]);
     if (outage) {

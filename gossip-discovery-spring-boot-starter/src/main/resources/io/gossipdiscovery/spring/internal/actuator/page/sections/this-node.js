@@ -90,11 +90,11 @@ function drawPlot(values, top) {
 }
 
 /** @param {Detection} detection */
-function detectionText({ preset, avoidedAfterMillis, removedAfterMillis }) {
-    const avoided = exactDuration(avoidedAfterMillis);
+function detectionText({ preset, suspectAfterMillis, removedAfterMillis }) {
+    const suspect = exactDuration(suspectAfterMillis);
     const removed = exactDuration(removedAfterMillis);
     return `${preset ? `Preset ${preset.toLowerCase()}` : 'Own timings'}: a killed process is removed in less than a
-        second. A machine that stops replying is avoided after about ${avoided} and removed after ${removed}.`;
+        second. A machine that stops replying is suspect after about ${suspect} and removed after ${removed}.`;
 }
 
 /** @param {SelfDescriptor} self */

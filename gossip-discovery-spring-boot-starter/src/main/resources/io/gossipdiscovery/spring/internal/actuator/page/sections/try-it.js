@@ -69,7 +69,7 @@ function listSteps(cluster) {
             code: `restTemplate.getForObject(\n  "http://${service}/", String.class)`,
             text: html`
                 From ${callers.length ? callers.join(' or ') : 'another application'}, with a load-balanced${' '}
-                <code>RestTemplate</code>. The two take turns.`,
+                <code>RestTemplate</code>. The two get the calls by round robin.`,
         },
         {
             title: 'Kill one, and go on calling',

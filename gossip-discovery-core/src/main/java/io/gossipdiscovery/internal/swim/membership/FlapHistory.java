@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
  * @param services the services that the member ran when it last failed
  * @param end timer that clears the count; each return restarts it
  */
-record FlapPenalty(int returns, int limit, List<String> services, Timers.Timer end) {
+record FlapHistory(int returns, int limit, List<String> services, Timers.Timer end) {
     /**
      * Once a member has been running for this time since its last return, it counts as stable
      * again, and its earlier returns are forgotten.

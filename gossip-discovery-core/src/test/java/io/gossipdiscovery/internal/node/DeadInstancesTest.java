@@ -29,7 +29,7 @@ import java.util.List;
  * Two nodes lose their gossip. Only an instance that may still answer calls stays a last resort.
  */
 @Tag("slow")
-class LostInstancesTest {
+class DeadInstancesTest {
     @RegisterExtension final Nodes nodes = new Nodes();
     private volatile boolean isCut;
     private volatile boolean isStopped;

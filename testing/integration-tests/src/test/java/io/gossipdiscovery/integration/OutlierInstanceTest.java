@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 /** Each client and gateway, with the default settings, calls a sick and a healthy instance. */
 @TestInstance(Lifecycle.PER_CLASS)
 @Tag("slow")
-class SickInstanceTest {
+class OutlierInstanceTest {
     private static final int CALLS = 30;
 
     /** With turns, the sick instance would get half of the calls. */
