@@ -2,7 +2,7 @@ package io.gossipdiscovery.model;
 
 import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.internal.common.Limits;
-import io.gossipdiscovery.internal.shared.Printable;
+import io.gossipdiscovery.internal.shared.TextSanitizer;
 import io.gossipdiscovery.internal.shared.UrlParts;
 
 import org.jspecify.annotations.Nullable;
@@ -116,7 +116,7 @@ public final class Instance {
     private static void checkUrlPart(String what, String text, Predicate<String> isValid) {
         if (!isValid.test(text)) {
             throw new IllegalArgumentException(
-                    what + " is '" + Printable.of(text) + "', which callers cannot use in a URL");
+                    what + " is '" + TextSanitizer.of(text) + "', which callers cannot use in a URL");
         }
     }
 

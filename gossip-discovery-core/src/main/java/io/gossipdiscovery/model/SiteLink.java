@@ -2,7 +2,7 @@ package io.gossipdiscovery.model;
 
 import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.internal.common.Limits;
-import io.gossipdiscovery.internal.shared.Printable;
+import io.gossipdiscovery.internal.shared.TextSanitizer;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -82,7 +82,7 @@ public record SiteLink(
             throw new IllegalArgumentException(
                     "the time or the round trip of a link is out of range");
         }
-        problem = Printable.escape(problem);
+        problem = TextSanitizer.escape(problem);
         if (problem.codePointCount(0, problem.length()) > MAX_PROBLEM_CHARS) {
             int end = problem.offsetByCodePoints(0, MAX_PROBLEM_CHARS - 3);
             problem = problem.substring(0, end) + "...";
@@ -119,7 +119,7 @@ public record SiteLink(
     static void checkName(String site) {
         if (!isName(site)) {
             throw new IllegalArgumentException(
-                    "'" + Printable.of(site) + "' is not a valid name for a site");
+                    "'" + TextSanitizer.of(site) + "' is not a valid name for a site");
         }
     }
 }

@@ -3,7 +3,7 @@ package io.gossipdiscovery.routing;
 import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.routing.CallerEvent.Kind;
-import io.gossipdiscovery.routing.Level.Member;
+import io.gossipdiscovery.routing.PriorityGroup.Member;
 
 import org.jspecify.annotations.Nullable;
 
@@ -87,14 +87,14 @@ public final class Caller<T> {
     private final DoubleSupplier random;
     private final Duration ejectionTime;
     private final boolean handsOver;
-    private final Ejections ejections;
-    private final Trials trials;
+    private final EjectionTracker ejections;
+    private final RecoveryTrials trials;
     private final Map<Target, InstanceRecord> records = new HashMap<>();
-    private final Map<List<String>, Siblings> groups = new HashMap<>();
+    private final Map<List<String>, SiblingBaseline> groups = new HashMap<>();
     private final Map<T, Member<T>> membersByInstance = new IdentityHashMap<>();
     private final Map<Offer, Offered<T>> offers = new EnumMap<>(Offer.class);
     private final List<CallerEvent> events = new ArrayList<>();
-    private final FadingCount startedCalls = new FadingCount();
+    private final DecayingCounter startedCalls = new DecayingCounter();
     private final RecentCalls recentCalls = new RecentCalls();
 
     private List<Candidate<T>> candidates = List.of();
@@ -118,7 +118,7 @@ public final class Caller<T> {
     /**
      * A list for the application's rules, and its levels for the case that they leave all of it.
      */
-    private record Offered<T>(List<T> instances, List<Level<T>> levels) {}
+    private record Offered<T>(List<T> instances, List<PriorityGroup<T>> levels) {}
 
     /**
      * Creates a caller that knows no instance yet.
@@ -141,8 +141,8 @@ public final class Caller<T> {
         this.random = random;
         this.ejectionTime = ejectionTime;
         this.handsOver = handsOver;
-        this.ejections = new Ejections(TimeUnit.NANOSECONDS.convert(ejectionTime));
-        this.trials = new Trials(random);
+        this.ejections = new EjectionTracker(TimeUnit.NANOSECONDS.convert(ejectionTime));
+        this.trials = new RecoveryTrials(random);
     }
 
     /** Creates a caller with the default settings. The constructor describes the arguments. */
@@ -211,9 +211,9 @@ public final class Caller<T> {
         return record;
     }
 
-    private Siblings groupOf(Candidate<?> candidate) {
+    private SiblingBaseline groupOf(Candidate<?> candidate) {
         return groups.computeIfAbsent(
-                List.of(candidate.site(), candidate.apiVersion()), key -> new Siblings());
+                List.of(candidate.site(), candidate.apiVersion()), key -> new SiblingBaseline());
     }
 
     private void forget(InstanceRecord record, long nowNanos) {
@@ -287,8 +287,8 @@ public final class Caller<T> {
         return rest.isEmpty() ? all : rest;
     }
 
-    private static <T> List<Level<T>> levelsOf(List<Member<T>> all) {
-        return Level.of(withoutEjected(all));
+    private static <T> List<PriorityGroup<T>> levelsOf(List<Member<T>> all) {
+        return PriorityGroup.of(withoutEjected(all));
     }
 
     private static <T> List<T> instancesOf(List<Member<T>> all) {
@@ -344,7 +344,7 @@ public final class Caller<T> {
         }
         trials.countCall(nowNanos);
         levelFraction = (levelFraction + GOLDEN_STEP) % 1;
-        List<Level<T>> levels = withoutTriedSites(levelsOf(left, nowNanos), tried);
+        List<PriorityGroup<T>> levels = withoutTriedSites(levelsOf(left, nowNanos), tried);
         Member<T> chosen = null;
         if (left == acceptedForTrial) {
             acceptedForTrial = null;
@@ -365,7 +365,7 @@ public final class Caller<T> {
      * Chooses in the level that a fraction selects by the shares, unless it is time for a trial.
      */
     private Member<T> chooseAmong(
-            List<Level<T>> levels,
+            List<PriorityGroup<T>> levels,
             int wanted,
             double fraction,
             Collection<Target> tried,
@@ -375,15 +375,15 @@ public final class Caller<T> {
                         && levels.get(0).siteWeight() == SiteLink.FULL_WEIGHT) {
             return chooseIn(levels.get(0), tried, nowNanos);
         }
-        double[] shares = Shares.of(levels, wanted, nowNanos);
+        double[] shares = TrafficSplit.of(levels, wanted, nowNanos);
         Member<T> trial = tried.isEmpty() ? trials.start(levels, shares, wanted, nowNanos) : null;
         if (trial != null) {
             return trial;
         }
-        Level<T> drawn = levels.get(Shares.draw(shares, fraction));
-        Level<T> substitute = Shares.substitute(levels, drawn, nowNanos);
+        PriorityGroup<T> drawn = levels.get(TrafficSplit.draw(shares, fraction));
+        PriorityGroup<T> substitute = TrafficSplit.substitute(levels, drawn, nowNanos);
         // Another zone has callers of its own, so it takes only the calls for which it has room.
-        Level<T> own = drawn.isZone ? levels.get(0) : drawn;
+        PriorityGroup<T> own = drawn.isZone ? levels.get(0) : drawn;
         if (substitute != own) {
             Member<T> other = chooseIn(substitute, tried, nowNanos);
             if (other.record().load.canStandIn(nowNanos)) {
@@ -393,7 +393,7 @@ public final class Caller<T> {
         return chooseIn(own, tried, nowNanos);
     }
 
-    private Member<T> chooseIn(Level<T> level, Collection<Target> tried, long nowNanos) {
+    private Member<T> chooseIn(PriorityGroup<T> level, Collection<Target> tried, long nowNanos) {
         if (!level.zones.isEmpty() && !level.zones.get(0).hasOnly(tried)) {
             return chooseAmong(level.zones, 1, random.getAsDouble(), tried, nowNanos);
         }
@@ -403,7 +403,7 @@ public final class Caller<T> {
                 : level.members.get(position);
     }
 
-    private List<Level<T>> levelsOf(List<T> left, long nowNanos) {
+    private List<PriorityGroup<T>> levelsOf(List<T> left, long nowNanos) {
         if (ejections.version(nowNanos) == offersVersion) {
             for (Offered<T> offered : offers.values()) {
                 if (offered.instances == left) {
@@ -421,11 +421,11 @@ public final class Caller<T> {
      * site only if it has tried all instances here, and other sites stand in for missing ones
      * anyway.
      */
-    private List<Level<T>> withoutTriedSites(List<Level<T>> levels, Collection<Target> tried) {
+    private List<PriorityGroup<T>> withoutTriedSites(List<PriorityGroup<T>> levels, Collection<Target> tried) {
         if (tried.isEmpty()) {
             return levels;
         }
-        List<Level<T>> rest =
+        List<PriorityGroup<T>> rest =
                 levels.stream()
                         .filter(
                                 it ->
@@ -436,7 +436,7 @@ public final class Caller<T> {
         return rest.isEmpty() || rest.get(0).priority() == Priority.LAST_RESORT ? levels : rest;
     }
 
-    private boolean spillsOver(List<Level<T>> levels) {
+    private boolean spillsOver(List<PriorityGroup<T>> levels) {
         return levels.get(0).instances(needed) < needed;
     }
 
@@ -656,11 +656,11 @@ public final class Caller<T> {
 
     /** Returns the instances of the levels that get calls, with their shares under round robin. */
     private Map<Target, Double> shares(long nowNanos) {
-        List<Level<T>> levels = levelsOf(offer(Offer.ALL, nowNanos), nowNanos);
+        List<PriorityGroup<T>> levels = levelsOf(offer(Offer.ALL, nowNanos), nowNanos);
         Map<Target, Double> byTarget = new LinkedHashMap<>();
-        double[] shares = levels.isEmpty() ? new double[0] : Shares.of(levels, needed, nowNanos);
+        double[] shares = levels.isEmpty() ? new double[0] : TrafficSplit.of(levels, needed, nowNanos);
         for (int i = 0; i < shares.length; i++) {
-            Level<T> level = Shares.substitute(levels, levels.get(i), nowNanos);
+            PriorityGroup<T> level = TrafficSplit.substitute(levels, levels.get(i), nowNanos);
             double each = shares[i] / level.members.size();
             if (each > 0) {
                 level.members.forEach(it -> byTarget.merge(it.record().target, each, Double::sum));

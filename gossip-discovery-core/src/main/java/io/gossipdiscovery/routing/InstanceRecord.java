@@ -16,11 +16,11 @@ final class InstanceRecord {
     private static final int SHOWN_CALLS = 20;
 
     final Target target;
-    final Siblings group;
-    final Load load;
+    final SiblingBaseline group;
+    final ConcurrencyLimiter load;
     final OutlierDetector detector;
-    final Trust trust = new Trust();
-    final FadingCount startedCalls = new FadingCount();
+    final HealthScore trust = new HealthScore();
+    final DecayingCounter startedCalls = new DecayingCounter();
 
     /** The latest description of the instance. */
     Candidate<?> candidate;
@@ -65,11 +65,11 @@ final class InstanceRecord {
 
     private int slowBits;
 
-    InstanceRecord(Target target, Candidate<?> candidate, Siblings group) {
+    InstanceRecord(Target target, Candidate<?> candidate, SiblingBaseline group) {
         this.target = target;
         this.candidate = candidate;
         this.group = group;
-        this.load = new Load(group);
+        this.load = new ConcurrencyLimiter(group);
         this.detector = new OutlierDetector(group);
     }
 

@@ -49,9 +49,9 @@ final class OutlierDetector {
     /** A smaller count of recent calls is a rounding error. */
     private static final double MIN_RECENT_CALLS = 1e-6;
 
-    private final Siblings group;
-    private final FadingCount recentCalls = new FadingCount();
-    private final FadingCount recentBadCalls = new FadingCount();
+    private final SiblingBaseline group;
+    private final DecayingCounter recentCalls = new DecayingCounter();
+    private final DecayingCounter recentBadCalls = new DecayingCounter();
     private double calls;
     private double badCalls;
     private double suspicion;
@@ -62,7 +62,7 @@ final class OutlierDetector {
     private double intervalBadCalls;
     private boolean isOutlier;
 
-    OutlierDetector(Siblings group) {
+    OutlierDetector(SiblingBaseline group) {
         this.group = group;
     }
 

@@ -55,11 +55,11 @@ class OnePlaceDecidesTest {
                         // bridges
                         "ClusterDescriber",
                         "ClusterDescriptor",
-                        "ClusterKnowledge", // tells whether an exporter may be cut off
-                        "Drain", // looks for a replacement that is starting
+                        "ExportReadiness", // tells whether an exporter may be cut off
+                        "ShutdownDrain", // looks for a replacement that is starting
                         "EndedInstances", // records whether an instance was ever UP
                         "ExplainCommand", // looks whether a name is that of a service
-                        "FixedService", // looks whether a live agent holds it
+                        "FixedAddressService", // looks whether a live agent holds it
                         "GossipMeters",
                         "HeldCatalog",
                         "SiteImports", // compares its copies with those of another link node
@@ -69,8 +69,8 @@ class OnePlaceDecidesTest {
                         "MemoryCluster", // compares what the nodes list
                         "MonitoredInstance", // shows the status to Admin and Prometheus
                         "OwnAddresses", // asks whether a network interface is up
-                        "FirstView", // looks whether a service is known at all
-                        "Listing", // shows the status to Eureka's clients
+                        "InitialViewWaiter", // looks whether a service is known at all
+                        "EurekaResponseCache", // shows the status to Eureka's clients
                         "ImportRepair", // compares the imports of a link with the catalog
                         "ServicesCommand",
                         "SiteMeters",

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.internal.common;
 
-import io.gossipdiscovery.internal.shared.Printable;
+import io.gossipdiscovery.internal.shared.TextSanitizer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -89,7 +89,7 @@ public final class Limits {
 
     /** Checks a short text that may appear in logs, and returns it unchanged. */
     public static String checkPrintable(String what, String text) {
-        if (!Printable.isPrintable(checkText(what, text, NAME_BYTES))) {
+        if (!TextSanitizer.isPrintable(checkText(what, text, NAME_BYTES))) {
             throw new IllegalArgumentException(what + " contains an invisible character");
         }
         return text;

@@ -4,7 +4,7 @@ import io.gossipdiscovery.internal.encryption.SessionKeys.SessionKey;
 import io.gossipdiscovery.internal.shared.LruMap;
 import io.gossipdiscovery.internal.swim.message.InvalidPacketException;
 import io.gossipdiscovery.internal.swim.message.PacketPrefix;
-import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
 import io.gossipdiscovery.model.Address;
@@ -183,12 +183,12 @@ public final class PacketCipher {
     public ByteBuffer decrypt(TransportKind transport, ByteBuffer packet) {
         if (!startsWith(packet, MAGIC)) {
             if (startsWith(packet, WireFormat.MAGIC) && !keys.acceptsPlain()) {
-                throw new InvalidPacketException(Rejection.NOT_ENCRYPTED);
+                throw new InvalidPacketException(DropReason.NOT_ENCRYPTED);
             }
             return packet; // the packet reader rejects packets from other programs
         }
         if (packet.remaining() <= HEADER_BYTES + TAG_BYTES) {
-            throw new InvalidPacketException(Rejection.TRUNCATED);
+            throw new InvalidPacketException(DropReason.TRUNCATED);
         }
         byte[] encrypted = new byte[packet.remaining()];
         packet.get(packet.position(), encrypted);
@@ -197,7 +197,7 @@ public final class PacketCipher {
                         ByteBuffer.wrap(encrypted).getInt(SESSION_AT + Nonces.SESSION_BYTES));
         Session known = sessions.get(sessionOf(encrypted));
         if (known != null && known.arrived.contains(number)) {
-            throw new InvalidPacketException(Rejection.REPEATED);
+            throw new InvalidPacketException(DropReason.REPEATED);
         }
         byte[] plain = new byte[encrypted.length - ADDED_BYTES];
         SessionKey key = decrypt(transport, encrypted, plain, known == null ? null : known.key);
@@ -247,7 +247,7 @@ public final class PacketCipher {
      */
     private SessionKey decrypt(
             TransportKind transport, byte[] encrypted, byte[] plain, @Nullable SessionKey cached) {
-        Rejection reason = Rejection.UNKNOWN_KEY;
+        DropReason reason = DropReason.UNKNOWN_KEY;
         for (EncryptionKey key : keys.keys()) {
             if (key.mark() == (encrypted[KEY_AT] & 0xff)) {
                 try {
@@ -257,7 +257,7 @@ public final class PacketCipher {
                     decryption.doFinal(encrypted, HEADER_BYTES, length, plain, PacketPrefix.BYTES);
                     return sessionKey;
                 } catch (GeneralSecurityException e) {
-                    reason = Rejection.CORRUPT; // another key with this mark may still work
+                    reason = DropReason.CORRUPT; // another key with this mark may still work
                 }
             }
         }

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.internal.encryption;
 
 import io.gossipdiscovery.internal.swim.message.InvalidPacketException;
-import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 
 import org.jspecify.annotations.Nullable;
@@ -90,7 +90,7 @@ public final class ReadOnlyQueries {
         try {
             return cipher.decrypt(TransportKind.TCP, query);
         } catch (InvalidPacketException e) {
-            if (e.reason() == Rejection.REPEATED) {
+            if (e.reason() == DropReason.REPEATED) {
                 throw e;
             }
             return null; // another key may have the same mark
@@ -101,7 +101,7 @@ public final class ReadOnlyQueries {
             ByteBuffer query, long nowNanos, Function<ByteBuffer, List<ByteBuffer>> answerer) {
         long debtNanos = Math.max(0, paidNanos - nowNanos);
         if (debtNanos >= BURST_NANOS) {
-            throw new InvalidPacketException(Rejection.CAPACITY);
+            throw new InvalidPacketException(DropReason.CAPACITY);
         }
         List<ByteBuffer> answer = answerer.apply(query);
         long bytes =

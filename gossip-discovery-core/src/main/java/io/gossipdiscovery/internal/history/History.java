@@ -9,7 +9,7 @@ import io.gossipdiscovery.internal.shared.diagnostics.Explanation.Step;
 import io.gossipdiscovery.internal.shared.diagnostics.HistoryEntry;
 import io.gossipdiscovery.internal.shared.diagnostics.HistoryEntry.Kind;
 import io.gossipdiscovery.internal.shared.diagnostics.NodeActivity;
-import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
@@ -242,7 +242,7 @@ public final class History implements SwimListener {
     }
 
     @Override
-    public synchronized void packetRejected(Address from, Rejection reason) {
+    public synchronized void packetRejected(Address from, DropReason reason) {
         rejections.add(from, reason, now());
     }
 

@@ -70,7 +70,7 @@ final class MemberHistory {
         } else if (before != null) {
             steps.replaceAll(Step::ofEarlierProcess);
             lastReply = null;
-            addStep(Kind.RESTARTED, StepText.RESTARTED);
+            addStep(Kind.RESTARTED, HistoryFormatter.RESTARTED);
         } else if (after.status() != MemberStatus.ALIVE) {
             addStep(Kind.FOUND, "was " + after.status() + " when this node found it");
         }
@@ -199,7 +199,7 @@ final class MemberHistory {
                         names(report.missingHelpers()),
                         report.tcp());
         Kind kind = report.isAnswered() ? Kind.REPLY : Kind.NO_REPLY;
-        addStep(kind, StepText.of(probe), probe, null);
+        addStep(kind, HistoryFormatter.of(probe), probe, null);
     }
 
     /**
@@ -240,8 +240,8 @@ final class MemberHistory {
                 by.stream()
                         .map(id -> id.equals(history.self) ? "this node" : history.name(id))
                         .toList();
-        String reason = StepText.of(report.evidence());
-        addStep(kind, verb + " by " + StepText.list(names) + ": " + reason, null, report);
+        String reason = HistoryFormatter.of(report.evidence());
+        addStep(kind, verb + " by " + HistoryFormatter.list(names) + ": " + reason, null, report);
     }
 
     void addStep(Kind kind, String text) {

@@ -2,7 +2,7 @@ package io.gossipdiscovery.internal.history;
 
 import io.gossipdiscovery.internal.shared.LruMap;
 import io.gossipdiscovery.internal.shared.diagnostics.NodeActivity.RejectedSender;
-import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.model.Address;
 
 import java.time.Duration;
@@ -20,14 +20,14 @@ final class RejectedSenders {
     private static final Duration REMEMBERED = Duration.ofMinutes(10);
 
     /** Rejection reasons that are not recorded, because they also occur in a healthy cluster. */
-    private static final Set<Rejection> NORMAL =
+    private static final Set<DropReason> NORMAL =
             EnumSet.of(
-                    Rejection.OWN_ADDRESS,
-                    Rejection.WRONG_GENERATION,
-                    Rejection.STALE,
-                    Rejection.EMPTY,
-                    Rejection.UNKNOWN_MESSAGE,
-                    Rejection.UNKNOWN_MEMBER);
+                    DropReason.OWN_ADDRESS,
+                    DropReason.WRONG_GENERATION,
+                    DropReason.STALE,
+                    DropReason.EMPTY,
+                    DropReason.UNKNOWN_MESSAGE,
+                    DropReason.UNKNOWN_MEMBER);
 
     private final Map<Sender, RejectedSender> senders = new LruMap<>(MAX_SENDERS);
 
@@ -37,7 +37,7 @@ final class RejectedSenders {
         return List.copyOf(senders.values());
     }
 
-    void add(Address from, Rejection reason, Instant now) {
+    void add(Address from, DropReason reason, Instant now) {
         if (NORMAL.contains(reason)) {
             return;
         }
@@ -54,5 +54,5 @@ final class RejectedSenders {
      * @param anyPort the sender's address with the port set to 1, so that all ports of a host share
      *     one entry
      */
-    private record Sender(Address anyPort, Rejection reason) {}
+    private record Sender(Address anyPort, DropReason reason) {}
 }

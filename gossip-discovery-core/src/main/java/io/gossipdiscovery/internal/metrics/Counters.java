@@ -1,6 +1,6 @@
 package io.gossipdiscovery.internal.metrics;
 
-import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
 
 /** Counts packets and protocol events. Only the event loop may write; any thread may read. */
 public final class Counters implements SwimListener {
-    /** The general counters. Rejected packets are counted separately, per {@link Rejection}. */
+    /** The general counters. Rejected packets are counted separately, per {@link DropReason}. */
     public enum Count {
         UDP_RECEIVED,
         UDP_SENT,
@@ -59,7 +59,7 @@ public final class Counters implements SwimListener {
     }
 
     private static final Count[] COUNTS = Count.values();
-    private static final Rejection[] REJECTIONS = Rejection.values();
+    private static final DropReason[] REJECTIONS = DropReason.values();
 
     private final AtomicLongArray values = new AtomicLongArray(COUNTS.length + REJECTIONS.length);
 
@@ -70,14 +70,14 @@ public final class Counters implements SwimListener {
             String name = count.name().toLowerCase(Locale.ROOT).replace('_', '.');
             snapshot.put(name, values.get(count.ordinal()));
         }
-        for (Rejection reason : REJECTIONS) {
+        for (DropReason reason : REJECTIONS) {
             snapshot.put(name(reason), values.get(COUNTS.length + reason.ordinal()));
         }
         return Collections.unmodifiableSortedMap(snapshot);
     }
 
     /** Returns the name of the counter of packets that were rejected for this reason. */
-    public static String name(Rejection reason) {
+    public static String name(DropReason reason) {
         return "rejected." + reason.name().toLowerCase(Locale.ROOT);
     }
 
@@ -95,7 +95,7 @@ public final class Counters implements SwimListener {
     }
 
     @Override
-    public void packetRejected(Address from, Rejection reason) {
+    public void packetRejected(Address from, DropReason reason) {
         add(COUNTS.length + reason.ordinal(), 1);
     }
 

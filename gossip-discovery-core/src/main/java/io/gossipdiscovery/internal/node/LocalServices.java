@@ -1,9 +1,9 @@
 package io.gossipdiscovery.internal.node;
 
 import io.gossipdiscovery.catalog.HeldInstances;
-import io.gossipdiscovery.internal.catalog.Claims;
+import io.gossipdiscovery.internal.catalog.HeldInstanceClaims;
 import io.gossipdiscovery.internal.engine.Supervisor;
-import io.gossipdiscovery.internal.swim.membership.HostRule;
+import io.gossipdiscovery.internal.swim.membership.InstanceHostValidator;
 import io.gossipdiscovery.internal.swim.message.MetadataCodec;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.HeldInstance;
@@ -103,7 +103,7 @@ public final class LocalServices {
     }
 
     private void checkHosts(Instance instance) {
-        HostRule.at(view.self().address()).check(instance);
+        InstanceHostValidator.at(view.self().address()).check(instance);
     }
 
     private void checkActive() {
@@ -197,13 +197,13 @@ public final class LocalServices {
         publish();
     }
 
-    /** Adds the lock, the catalog and the time to {@link Claims}. */
+    /** Adds the lock, the catalog and the time to {@link HeldInstanceClaims}. */
     private final class Held implements HeldInstances {
         /** Old withdrawals are dropped at this interval, so that many of them make one change. */
         private static final long EXPIRY_SECONDS = 10;
 
         private final ScheduledExecutorService background;
-        private final Claims claims = new Claims(MetadataCodec::size);
+        private final HeldInstanceClaims claims = new HeldInstanceClaims(MetadataCodec::size);
         private boolean isWatching;
         private boolean isExpiring;
 

@@ -44,7 +44,7 @@ final class MessageHandlers implements SwimListener {
 
     private record Handler(Function<byte[], byte @Nullable []> function, CallbackQueue queue) {}
 
-    private final Threads threads;
+    private final NodeExecutors threads;
     private final BiConsumer<NodeId, Message.Answer> sender;
     private final List<SubscriberQueue> eventQueues = new CopyOnWriteArrayList<>();
     private final Map<String, Handler> handlers = new ConcurrentHashMap<>();
@@ -56,7 +56,7 @@ final class MessageHandlers implements SwimListener {
      *
      * @param sender sends an answer to the node that asked
      */
-    MessageHandlers(Threads threads, BiConsumer<NodeId, Message.Answer> sender) {
+    MessageHandlers(NodeExecutors threads, BiConsumer<NodeId, Message.Answer> sender) {
         this.threads = threads;
         this.sender = sender;
     }

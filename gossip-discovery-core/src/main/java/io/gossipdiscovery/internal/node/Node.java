@@ -17,7 +17,7 @@ import io.gossipdiscovery.internal.shared.BackgroundLog;
 import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.shared.diagnostics.EncryptionStatus;
 import io.gossipdiscovery.internal.shared.diagnostics.SettingsComparison;
-import io.gossipdiscovery.internal.swim.NodeMemory;
+import io.gossipdiscovery.internal.swim.NodeHistorySource;
 import io.gossipdiscovery.internal.swim.Swim;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
@@ -79,10 +79,10 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
     private final KeySource keySource;
     private final PacketCipher cipher;
     private final KeyWarnings keyWarnings;
-    private final Threads threads;
+    private final NodeExecutors threads;
     private final NodeState view;
     private final History history;
-    private final Warnings warnings;
+    private final WarningLogger warnings;
     private final ProblemMonitor problems;
     private final PeerSearch peerSearch;
     private final List<SwimListener> listeners = new ArrayList<>();
@@ -118,14 +118,14 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         this.bind = bind;
         Transport transport = bind.bind(network, eventLoop);
         NodeId self = newId(transport);
-        threads = new Threads(transport.port());
+        threads = new NodeExecutors(transport.port());
         keySource = new KeySource(config);
         cipher = new PacketCipher(config.cluster(), keySource.read(), random);
         keyWarnings = new KeyWarnings(log);
         view = new NodeState(self, threads, network);
         history = new History(self, CLOCK, eventLoop.counters()::bytes, new HistoryLog(log));
         view.recordWith(history::catalogChanged);
-        warnings = new Warnings(view, !seeds.answers().isEmpty());
+        warnings = new WarningLogger(view, !seeds.answers().isEmpty());
         problems = new ProblemMonitor(view);
         peerSearch = new PeerSearch(config, seeds, view, threads, keyWarnings);
         supervisor = new Supervisor(newEngine(self, eventLoop, transport), this);
@@ -214,7 +214,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
 
     private Engine newEngine(NodeId self, EventLoopThread eventLoop, Transport transport) {
         eventLoop.rename("gossip-" + transport.port());
-        eventLoop.firstFailure().thenAccept(Warnings::logFailure);
+        eventLoop.firstFailure().thenAccept(WarningLogger::logFailure);
         Transport encrypted = new EncryptedTransport(transport, cipher, keyWarnings);
         return new Engine(config, self, eventLoop, encrypted, listeners, this);
     }
@@ -419,8 +419,8 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
     }
 
     @Override
-    public NodeMemory memory() {
-        return new NodeMemory(it -> SelfDescription.historyOf(this, it), history::endedInstances);
+    public NodeHistorySource memory() {
+        return new NodeHistorySource(it -> SelfDescription.historyOf(this, it), history::endedInstances);
     }
 
     /**

@@ -58,7 +58,7 @@ final class NodeMessaging implements Messaging {
 
     private final Supervisor supervisor;
     private final NodeState view;
-    private final Threads threads;
+    private final NodeExecutors threads;
     private final MessageHandlers handlers;
     private final BooleanSupplier isActive;
     private final SubscriberQueue defaultQueue;
@@ -76,7 +76,7 @@ final class NodeMessaging implements Messaging {
     NodeMessaging(
             Supervisor supervisor,
             NodeState view,
-            Threads threads,
+            NodeExecutors threads,
             MessageHandlers handlers,
             BooleanSupplier isActive) {
         this.supervisor = supervisor;

@@ -55,7 +55,7 @@ public final class NodeState implements SwimListener {
     private boolean isRejoining;
 
     /** Creates a state that is empty until the first {@link #publish}. */
-    NodeState(NodeId self, Threads threads, Network network) {
+    NodeState(NodeId self, NodeExecutors threads, Network network) {
         this.self = self;
         background = threads.background();
         watchers = new Watchers(threads.callbacks(), System::nanoTime);

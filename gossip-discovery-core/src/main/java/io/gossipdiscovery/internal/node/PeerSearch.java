@@ -39,7 +39,7 @@ final class PeerSearch {
     private final NodeConfig config;
     private final Seeds seeds;
     private final NodeState view;
-    private final Threads threads;
+    private final NodeExecutors threads;
     private final KeyWarnings keyWarnings;
     private final VersionConflicts versionConflicts;
     private final Map<Address, String> failures = new ConcurrentHashMap<>();
@@ -49,7 +49,7 @@ final class PeerSearch {
             NodeConfig config,
             Seeds seeds,
             NodeState view,
-            Threads threads,
+            NodeExecutors threads,
             KeyWarnings keyWarnings) {
         this.config = config;
         this.seeds = seeds;

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.internal.node;
 
-import io.gossipdiscovery.internal.history.SettingsLines;
+import io.gossipdiscovery.internal.history.SettingsReportFormat;
 import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.shared.diagnostics.SettingsComparison;
 import io.gossipdiscovery.messaging.Answers;
@@ -42,7 +42,7 @@ final class SelfDescription {
         lines.add("local health: " + node.view().localHealth());
         lines.add("isolated: " + node.view().isIsolated());
         lines.add("unreached: " + node.isUnreached());
-        node.unreachableInstances().forEach(it -> lines.add(SettingsLines.unreachable(it)));
+        node.unreachableInstances().forEach(it -> lines.add(SettingsReportFormat.unreachable(it)));
         lines.add("counters: " + counters);
         lines.add("dropped packets: " + node.history().activity().rejections());
         if (node.view().peers() == 0) {
@@ -78,7 +78,7 @@ final class SelfDescription {
                             String text = new String(payload, StandardCharsets.UTF_8);
                             lines.put(member.address().toString(), text.lines().toList());
                         });
-        return SettingsLines.compare(
+        return SettingsReportFormat.compare(
                 lines, answers.missing().stream().map(it -> it.address().toString()).toList());
     }
 }

@@ -3,7 +3,7 @@ package io.gossipdiscovery.internal.swim;
 import io.gossipdiscovery.internal.swim.events.ApplicationMessages;
 import io.gossipdiscovery.internal.swim.failuredetector.FailureDetector;
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
-import io.gossipdiscovery.internal.swim.membership.Contact;
+import io.gossipdiscovery.internal.swim.membership.PeerObservations;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.membership.MemberState;
 import io.gossipdiscovery.internal.swim.membership.Membership;
@@ -11,7 +11,7 @@ import io.gossipdiscovery.internal.swim.message.InvalidPacketException;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Packet;
 import io.gossipdiscovery.internal.swim.message.PacketReader;
-import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
@@ -77,7 +77,7 @@ final class PacketHandler {
         NodeId self = members.self().id();
         if (packet.sender().address().equals(self.address())) {
             membership.localMember().takeGenerationAbove(packet.sender().generation());
-            context.reject(from, Rejection.OWN_ADDRESS);
+            context.reject(from, DropReason.OWN_ADDRESS);
             return null;
         }
         sender.rememberVersions(packet);
@@ -86,7 +86,7 @@ final class PacketHandler {
             return null;
         }
         if (packet.message() instanceof Message.Unknown) {
-            context.reject(from, Rejection.UNKNOWN_MESSAGE);
+            context.reject(from, DropReason.UNKNOWN_MESSAGE);
         }
         if (packet.message() instanceof Message.Ping) {
             membership.localMember().reachability().pingReceived(packet.sender().address());
@@ -103,7 +103,7 @@ final class PacketHandler {
                 Message answer = new Message.Replaced(ping.sequence(), packet.targetGeneration());
                 sender.reply(packet, answer);
             }
-            context.reject(from, Rejection.WRONG_GENERATION);
+            context.reject(from, DropReason.WRONG_GENERATION);
             return null;
         }
         Address source = packet.sender().address();
@@ -123,7 +123,7 @@ final class PacketHandler {
         WireVersions theirs = packet.header().spoken();
         boolean isConflict = own.highestCommon(theirs) == WireVersions.NONE;
         if (isConflict) {
-            context.reject(packet.from(), Rejection.VERSION);
+            context.reject(packet.from(), DropReason.VERSION);
             context.listeners()
                     .notify(
                             l ->
@@ -176,10 +176,10 @@ final class PacketHandler {
      * packets, or an empty list if the request is invalid. If this node does not know the request
      * or its version, the reply is a version notice.
      */
-    List<ByteBuffer> answerReader(Address from, ByteBuffer bytes, NodeMemory memory) {
+    List<ByteBuffer> answerReader(Address from, ByteBuffer bytes, NodeHistorySource memory) {
         try {
             Packet packet = reader.read(TransportKind.TCP, from, bytes);
-            ReaderAnswer answer = new ReaderAnswer(context, members, packet.header());
+            ReadOnlyResponseWriter answer = new ReadOnlyResponseWriter(context, members, packet.header());
             if (packet.message() instanceof Message.DetailsRequest request) {
                 return answer.details(request.member(), memory.history());
             }
@@ -190,7 +190,7 @@ final class PacketHandler {
                 boolean isConflict =
                         context.wireVersions().highestCommon(packet.header().spoken())
                                 == WireVersions.NONE;
-                context.reject(from, isConflict ? Rejection.VERSION : Rejection.UNKNOWN_MESSAGE);
+                context.reject(from, isConflict ? DropReason.VERSION : DropReason.UNKNOWN_MESSAGE);
                 return answer.versionNotice();
             }
             return packet.message() instanceof Message.ViewRequest ? answer.view() : List.of();
@@ -236,7 +236,7 @@ final class PacketHandler {
     private void recordArrival(Packet packet) {
         MemberState member = members.get(packet.sender().address());
         if (member != null && member.id().equals(packet.sender())) {
-            Contact.Traffic traffic = member.contact().traffic(packet.transport());
+            PeerObservations.Traffic traffic = member.contact().traffic(packet.transport());
             traffic.receivedNanos = context.now();
             if (packet.message() instanceof Message.Ack) {
                 traffic.unansweredNanos = Timers.NEVER;

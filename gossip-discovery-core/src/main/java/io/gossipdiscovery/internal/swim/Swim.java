@@ -6,12 +6,12 @@ import io.gossipdiscovery.internal.swim.failuredetector.FailureDetector;
 import io.gossipdiscovery.internal.swim.gossip.Gossiper;
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
 import io.gossipdiscovery.internal.swim.gossip.PropagationTracker;
-import io.gossipdiscovery.internal.swim.membership.Join;
+import io.gossipdiscovery.internal.swim.membership.JoinProgress;
 import io.gossipdiscovery.internal.swim.membership.MemberChange;
 import io.gossipdiscovery.internal.swim.membership.Membership;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Packet;
-import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.message.WireVersions;
 import io.gossipdiscovery.internal.swim.runtime.Listeners;
@@ -60,7 +60,7 @@ public final class Swim {
     private final ApplicationMessages applicationMessages;
     private final PacketHandler packetHandler;
     private final PacketSender sender;
-    private final Departure departure;
+    private final GracefulLeave departure;
 
     /** True while the node drops packets that waited in the socket during a long pause. */
     private boolean isDrainingOldPackets;
@@ -88,7 +88,7 @@ public final class Swim {
         sync = new Sync(context, membership, sender, gossiper, joiner);
         applicationMessages = new ApplicationMessages(context, membership.members(), sender);
         departure =
-                new Departure(
+                new GracefulLeave(
                         context, membership, joiner, propagation, applicationMessages.publisher());
         packetHandler =
                 new PacketHandler(
@@ -143,7 +143,7 @@ public final class Swim {
     public boolean receive(long nowNanos, TransportKind transport, Address from, ByteBuffer bytes) {
         setTime(nowNanos);
         if (isDrainingOldPackets) {
-            context.reject(from, Rejection.STALE);
+            context.reject(from, DropReason.STALE);
             return false;
         }
         Packet packet = packetHandler.read(transport, from, bytes);
@@ -163,7 +163,7 @@ public final class Swim {
      * @return the packets of the answer; none if the request is invalid
      */
     public List<ByteBuffer> answerReader(
-            long nowNanos, Address from, ByteBuffer request, NodeMemory memory) {
+            long nowNanos, Address from, ByteBuffer request, NodeHistorySource memory) {
         setTime(nowNanos);
         return packetHandler.answerReader(from, request, memory);
     }
@@ -346,7 +346,7 @@ public final class Swim {
     }
 
     /** How far this node has joined the cluster. */
-    public Join.State joinState() {
+    public JoinProgress.State joinState() {
         return membership.members().join().state();
     }
 

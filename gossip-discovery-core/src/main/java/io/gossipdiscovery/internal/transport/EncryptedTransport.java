@@ -4,7 +4,7 @@ import io.gossipdiscovery.internal.encryption.KeyWarnings;
 import io.gossipdiscovery.internal.encryption.PacketCipher;
 import io.gossipdiscovery.internal.encryption.ReadOnlyQueries;
 import io.gossipdiscovery.internal.swim.message.InvalidPacketException;
-import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.runtime.TcpOutcome;
 import io.gossipdiscovery.model.Address;
@@ -112,7 +112,7 @@ public final class EncryptedTransport implements Transport {
                         .toList();
             } catch (InvalidPacketException e) {
                 listener.packetRejected(from, e.reason());
-                return e.reason() == Rejection.CAPACITY ? List.of() : List.of(cipher.refusal());
+                return e.reason() == DropReason.CAPACITY ? List.of() : List.of(cipher.refusal());
             }
         }
 
@@ -121,7 +121,7 @@ public final class EncryptedTransport implements Transport {
                 return cipher.decrypt(kind, packet);
             } catch (InvalidPacketException e) {
                 listener.packetRejected(from, e.reason());
-                if (e.reason() != Rejection.REPEATED) {
+                if (e.reason() != DropReason.REPEATED) {
                     warn(from, packet);
                     if (kind == TransportKind.UDP && mayRefuse()) {
                         transport.sendUdp(from, cipher.refusal());
@@ -151,7 +151,7 @@ public final class EncryptedTransport implements Transport {
         }
 
         @Override
-        public void packetRejected(Address from, Rejection reason) {
+        public void packetRejected(Address from, DropReason reason) {
             listener.packetRejected(from, reason);
         }
     }

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.internal.transport;
 
 import io.gossipdiscovery.internal.metrics.Counters.Count;
-import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.model.Address;
 import io.netty.buffer.ByteBuf;
@@ -115,18 +115,18 @@ final class InboundConnection extends SimpleChannelInboundHandler<ByteBuf> {
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        reject(hasReceivedBytes ? Rejection.TRUNCATED : Rejection.EMPTY);
+        reject(hasReceivedBytes ? DropReason.TRUNCATED : DropReason.EMPTY);
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         if (cause instanceof TooLongFrameException) {
-            reject(Rejection.OVERSIZED);
+            reject(DropReason.OVERSIZED);
             return;
         }
         server.eventLoop.channelFailed(cause);
         boolean isPortCheck = !hasReceivedBytes && !(cause instanceof ReadTimeoutException);
-        reject(isPortCheck ? Rejection.EMPTY : Rejection.TRUNCATED);
+        reject(isPortCheck ? DropReason.EMPTY : DropReason.TRUNCATED);
     }
 
     /** Returns a value that is equal for all connections from one IP address. */
@@ -136,11 +136,11 @@ final class InboundConnection extends SimpleChannelInboundHandler<ByteBuf> {
 
     /** Closes the connection to make room for a newer one. */
     void displace() {
-        reject(Rejection.CAPACITY);
+        reject(DropReason.CAPACITY);
     }
 
     /** Closes the connection. If its packet was not handled yet, counts the packet as rejected. */
-    private void reject(Rejection reason) {
+    private void reject(DropReason reason) {
         boolean wasReading = isReading;
         close();
         if (wasReading && !server.eventLoop.loop().isShuttingDown()) {
@@ -184,7 +184,7 @@ final class InboundConnection extends SimpleChannelInboundHandler<ByteBuf> {
                 close(); // nothing may follow the packet
             } else if (bytes.readableBytes() >= Frame.HEADER_BYTES
                     && Frame.of(bytes.getInt(bytes.readerIndex())) == null) {
-                reject(Rejection.FOREIGN);
+                reject(DropReason.FOREIGN);
             } else {
                 return super.decode(context, bytes);
             }

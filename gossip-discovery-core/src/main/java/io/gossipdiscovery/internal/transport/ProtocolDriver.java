@@ -1,8 +1,8 @@
 package io.gossipdiscovery.internal.transport;
 
-import io.gossipdiscovery.internal.swim.NodeMemory;
+import io.gossipdiscovery.internal.swim.NodeHistorySource;
 import io.gossipdiscovery.internal.swim.Swim;
-import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.runtime.Listeners;
 import io.gossipdiscovery.internal.swim.runtime.TcpOutcome;
@@ -37,7 +37,7 @@ public final class ProtocolDriver implements TransportListener {
         void connectionAttemptEnded(Address to, boolean isAccepted);
 
         /** Returns what the node remembers, for a read-only client. */
-        NodeMemory memory();
+        NodeHistorySource memory();
     }
 
     /**
@@ -161,7 +161,7 @@ public final class ProtocolDriver implements TransportListener {
     }
 
     @Override
-    public void packetRejected(Address from, Rejection reason) {
+    public void packetRejected(Address from, DropReason reason) {
         handle(now -> listeners.notify(l -> l.packetRejected(from, reason)));
     }
 

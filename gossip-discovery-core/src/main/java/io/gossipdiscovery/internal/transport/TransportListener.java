@@ -1,6 +1,6 @@
 package io.gossipdiscovery.internal.transport;
 
-import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.runtime.TcpOutcome;
 import io.gossipdiscovery.model.Address;
@@ -25,5 +25,5 @@ public interface TransportListener {
     List<ByteBuffer> queryReceived(Address from, ByteBuffer request);
 
     /** A packet was dropped before the protocol saw it. */
-    void packetRejected(Address from, Rejection reason);
+    void packetRejected(Address from, DropReason reason);
 }

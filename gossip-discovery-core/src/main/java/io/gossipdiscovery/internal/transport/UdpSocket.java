@@ -2,7 +2,7 @@ package io.gossipdiscovery.internal.transport;
 
 import io.gossipdiscovery.internal.metrics.Counters;
 import io.gossipdiscovery.internal.metrics.Counters.Count;
-import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.model.Address;
 import io.netty.buffer.Unpooled;
@@ -60,9 +60,9 @@ final class UdpSocket extends SimpleChannelInboundHandler<DatagramPacket> {
         counters.add(Count.UDP_RECEIVED, 1);
         counters.add(Count.UDP_BYTES_RECEIVED, packet.remaining());
         if (sender.getPort() == 0) {
-            listener.packetRejected(from, Rejection.MALFORMED);
+            listener.packetRejected(from, DropReason.MALFORMED);
         } else if (packet.remaining() > MAX_BYTES) {
-            listener.packetRejected(from, Rejection.OVERSIZED);
+            listener.packetRejected(from, DropReason.OVERSIZED);
         } else {
             listener.packetReceived(TransportKind.UDP, from, packet);
         }

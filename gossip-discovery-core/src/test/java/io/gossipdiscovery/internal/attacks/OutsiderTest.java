@@ -14,7 +14,7 @@ import io.gossipdiscovery.internal.encryption.PacketCipher;
 import io.gossipdiscovery.internal.shared.client.NodeClient;
 import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.message.Message;
-import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.model.Address;
@@ -180,7 +180,7 @@ class OutsiderTest {
 
     private static long rejected() {
         return encrypted.rejected(
-                Rejection.NOT_ENCRYPTED, Rejection.UNKNOWN_KEY, Rejection.CORRUPT);
+                DropReason.NOT_ENCRYPTED, DropReason.UNKNOWN_KEY, DropReason.CORRUPT);
     }
 
     @Test

@@ -21,7 +21,7 @@ import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.MetadataCodec;
 import io.gossipdiscovery.internal.swim.message.PacketReader;
 import io.gossipdiscovery.internal.swim.message.PacketWriter;
-import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.RumorCodec;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
@@ -111,7 +111,7 @@ class ReadOnlyKeyTest {
         long expected = sent;
         Await.until(
                 "all are rejected",
-                () -> cluster.rejected(Rejection.UNKNOWN_KEY, Rejection.CORRUPT) == expected);
+                () -> cluster.rejected(DropReason.UNKNOWN_KEY, DropReason.CORRUPT) == expected);
         assertUnchanged();
     }
 

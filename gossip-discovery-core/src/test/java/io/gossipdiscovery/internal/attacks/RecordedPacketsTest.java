@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.attacks.TappedNetwork.Sent;
 import io.gossipdiscovery.internal.encryption.EncryptionKey;
-import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.MemberStatus;
@@ -46,7 +46,7 @@ class RecordedPacketsTest {
         cluster.node(NODES).close();
         awaitDeathOfLast();
         repeatAll();
-        assertThat(cluster.rejected(Rejection.REPEATED)).isPositive();
+        assertThat(cluster.rejected(DropReason.REPEATED)).isPositive();
         assertThat(cluster.changes.all()).isEmpty();
 
         restart(1); // one node that does not remember these packets
@@ -58,7 +58,7 @@ class RecordedPacketsTest {
         restart(1); // now no node remembers anything
         cluster.awaitAllKnown();
         repeatAll();
-        assertThat(cluster.rejected(Rejection.WRONG_GENERATION)).isPositive();
+        assertThat(cluster.rejected(DropReason.WRONG_GENERATION)).isPositive();
         assertThat(cluster.changes.all()).isEmpty();
         for (GossipDiscovery node : cluster.nodes()) {
             assertThat(node.members()).hasSize(2);

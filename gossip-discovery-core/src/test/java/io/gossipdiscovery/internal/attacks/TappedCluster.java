@@ -7,7 +7,7 @@ import io.gossipdiscovery.internal.node.Nodes;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.shared.config.ProbeConfig;
-import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
@@ -110,7 +110,7 @@ final class TappedCluster implements AutoCloseable {
     }
 
     /** Returns how many packets the nodes have rejected for these reasons. */
-    long rejected(Rejection... reasons) {
+    long rejected(DropReason... reasons) {
         return nodes().stream()
                 .flatMap(
                         node ->

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.internal.attacks.TappedNetwork.Sent;
 import io.gossipdiscovery.internal.encryption.EncryptionKey;
-import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.model.Address;
@@ -37,7 +37,7 @@ class WiretapTest {
     private static TappedCluster cluster;
 
     /** What the attacker does with each packet, and how the nodes count the result. */
-    private record Attack(String name, Rejection counted, Function<Sent, List<Sent>> deed) {
+    private record Attack(String name, DropReason counted, Function<Sent, List<Sent>> deed) {
         @Override
         public String toString() {
             return name;
@@ -48,44 +48,44 @@ class WiretapTest {
         return Stream.of(
                 new Attack(
                         "UDP from node 1 to node 4 goes to node 2",
-                        Rejection.WRONG_GENERATION,
+                        DropReason.WRONG_GENERATION,
                         sent -> isUdp(sent) && isWay(sent, 1, 4) ? divert(sent, 2) : List.of(sent)),
                 new Attack(
                         "UDP and TCP from node 1 to node 4 go to node 2",
-                        Rejection.WRONG_GENERATION,
+                        DropReason.WRONG_GENERATION,
                         sent -> isWay(sent, 1, 4) ? divert(sent, 2) : List.of(sent)),
                 new Attack(
                         "all UDP to node 4 goes to some other node",
-                        Rejection.WRONG_GENERATION,
+                        DropReason.WRONG_GENERATION,
                         sent ->
                                 isUdp(sent) && sent.to().equals(address(4))
                                         ? divert(sent, 1 + random(NODES - 1))
                                         : List.of(sent)),
                 new Attack(
                         "all UDP from node 4 goes to some other node",
-                        Rejection.WRONG_GENERATION,
+                        DropReason.WRONG_GENERATION,
                         sent ->
                                 isUdp(sent) && sent.from().equals(address(4))
                                         ? divert(sent, 1 + random(NODES - 1))
                                         : List.of(sent)),
                 new Attack(
                         "all nodes get a copy of each packet",
-                        Rejection.WRONG_GENERATION,
+                        DropReason.WRONG_GENERATION,
                         WiretapTest::copyToAll),
                 new Attack(
                         "each packet arrives twice",
-                        Rejection.REPEATED,
+                        DropReason.REPEATED,
                         sent -> List.of(sent, sent.withTo(sent.to()))),
                 new Attack(
                         "a copy of each datagram arrives first, from the attacker",
-                        Rejection.REPEATED,
+                        DropReason.REPEATED,
                         sent ->
                                 isUdp(sent)
                                         ? List.of(sent.withFrom(ATTACKER), sent.withTo(sent.to()))
                                         : List.of(sent)),
                 new Attack(
                         "an altered copy of each packet arrives first",
-                        Rejection.CORRUPT,
+                        DropReason.CORRUPT,
                         sent -> List.of(sent.withBytes(alter(sent.bytes())), sent)));
     }
 

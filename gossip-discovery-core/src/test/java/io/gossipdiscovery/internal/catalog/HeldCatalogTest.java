@@ -46,7 +46,7 @@ class HeldCatalogTest {
     private static final Instance DOWN = DB.withStatus(InstanceStatus.DOWN);
 
     private final Map<Object, Member> members = new LinkedHashMap<>();
-    private final Claims claims = new Claims(MetadataCodec::size);
+    private final HeldInstanceClaims claims = new HeldInstanceClaims(MetadataCodec::size);
     private MemberCatalog catalog = MemberCatalog.EMPTY;
 
     @Test

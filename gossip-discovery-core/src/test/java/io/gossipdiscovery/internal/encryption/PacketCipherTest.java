@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.gossipdiscovery.internal.swim.message.InvalidPacketException;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.PacketWriter;
-import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeId;
@@ -68,7 +68,7 @@ class PacketCipherTest {
         }
         Collections.shuffle(packets, random);
         packets.forEach(it -> assertThat(receiver.decrypt(TransportKind.UDP, it)).isNotNull());
-        packets.forEach(it -> assertRejected(Rejection.REPEATED, receiver, it));
+        packets.forEach(it -> assertRejected(DropReason.REPEATED, receiver, it));
     }
 
     @Test
@@ -77,22 +77,22 @@ class PacketCipherTest {
         for (int i = 0; i < ReplayWindow.SIZE; i++) {
             receiver.decrypt(TransportKind.UDP, sender.encrypt(TransportKind.UDP, packet));
         }
-        assertRejected(Rejection.REPEATED, receiver, old);
+        assertRejected(DropReason.REPEATED, receiver, old);
     }
 
     @Test
     void aPacketForOneTransportIsRejectedOnTheOther() {
         ByteBuffer encrypted = sender.encrypt(TransportKind.TCP, packet);
-        assertRejected(Rejection.CORRUPT, receiver, encrypted);
+        assertRejected(DropReason.CORRUPT, receiver, encrypted);
     }
 
     @Test
     void otherKeysAndOtherClustersAreTold() {
         ByteBuffer encrypted = sender.encrypt(TransportKind.UDP, packet);
-        assertRejected(Rejection.UNKNOWN_KEY, cipher("shop", NEW), encrypted);
-        assertRejected(Rejection.UNKNOWN_KEY, cipher("shop"), encrypted);
-        assertRejected(Rejection.CORRUPT, cipher("bank", OLD), encrypted);
-        assertRejected(Rejection.NOT_ENCRYPTED, receiver, packet);
+        assertRejected(DropReason.UNKNOWN_KEY, cipher("shop", NEW), encrypted);
+        assertRejected(DropReason.UNKNOWN_KEY, cipher("shop"), encrypted);
+        assertRejected(DropReason.CORRUPT, cipher("bank", OLD), encrypted);
+        assertRejected(DropReason.NOT_ENCRYPTED, receiver, packet);
     }
 
     /** Each node may be one step ahead of another one while the key changes. */
@@ -197,7 +197,7 @@ class PacketCipherTest {
         assertThat(keys.toString()).doesNotContain(OLD).contains("plain");
     }
 
-    private void assertRejected(Rejection reason, PacketCipher receiver, ByteBuffer packet) {
+    private void assertRejected(DropReason reason, PacketCipher receiver, ByteBuffer packet) {
         assertThatThrownBy(() -> receiver.decrypt(TransportKind.UDP, packet))
                 .isInstanceOfSatisfying(
                         InvalidPacketException.class,
@@ -242,6 +242,6 @@ class PacketCipherTest {
         assertThatThrownBy(() -> small.decrypt(TransportKind.UDP, real))
                 .isInstanceOfSatisfying(
                         InvalidPacketException.class,
-                        it -> assertThat(it.reason()).isEqualTo(Rejection.REPEATED));
+                        it -> assertThat(it.reason()).isEqualTo(DropReason.REPEATED));
     }
 }

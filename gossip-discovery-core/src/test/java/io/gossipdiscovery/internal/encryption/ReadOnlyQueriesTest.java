@@ -10,7 +10,7 @@ import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.message.InvalidPacketException;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.PacketWriter;
-import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeId;
 
@@ -51,7 +51,7 @@ class ReadOnlyQueriesTest {
     void aQueryIsAnsweredOnce() {
         ByteBuffer query = reader.encrypt(TCP, packet());
         assertThat(reader.decrypt(TCP, answer(query).get(0))).isEqualTo(packet());
-        assertRejected(Rejection.REPEATED, () -> answer(query));
+        assertRejected(DropReason.REPEATED, () -> answer(query));
     }
 
     @Test
@@ -109,7 +109,7 @@ class ReadOnlyQueriesTest {
         String full = find(key -> mark(key) == mark(READ_ONLY));
         node.setKeys(ring(full, KEY));
         assertThat(answer(cipher(4, full).encrypt(TCP, packet()))).isNull();
-        assertRejected(Rejection.CORRUPT, () -> node.decrypt(TCP, reader.encrypt(TCP, packet())));
+        assertRejected(DropReason.CORRUPT, () -> node.decrypt(TCP, reader.encrypt(TCP, packet())));
     }
 
     @Test
@@ -117,12 +117,12 @@ class ReadOnlyQueriesTest {
         for (int i = 0; i < 1024; i++) {
             assertThat(answer(reader.encrypt(TCP, packet()))).hasSize(1);
         }
-        assertRejected(Rejection.CAPACITY, () -> answer(reader.encrypt(TCP, packet())));
+        assertRejected(DropReason.CAPACITY, () -> answer(reader.encrypt(TCP, packet())));
 
         now += 1_000_000_000L;
         queries.answer(
                 reader.encrypt(TCP, packet()), now, it -> List.of(ByteBuffer.allocate(4 << 20)));
-        assertRejected(Rejection.CAPACITY, () -> answer(reader.encrypt(TCP, packet())));
+        assertRejected(DropReason.CAPACITY, () -> answer(reader.encrypt(TCP, packet())));
     }
 
     @Test
@@ -148,7 +148,7 @@ class ReadOnlyQueriesTest {
         return queries.answer(query, now, List::of);
     }
 
-    private static void assertRejected(Rejection reason, ThrowingCallable call) {
+    private static void assertRejected(DropReason reason, ThrowingCallable call) {
         assertThatExceptionOfType(InvalidPacketException.class)
                 .isThrownBy(call)
                 .satisfies(e -> assertThat(e.reason()).isEqualTo(reason));

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.internal.metrics.Counters;
 import io.gossipdiscovery.internal.node.Network;
 import io.gossipdiscovery.internal.shared.config.NodeConfig;
-import io.gossipdiscovery.internal.swim.NodeMemory;
+import io.gossipdiscovery.internal.swim.NodeHistorySource;
 import io.gossipdiscovery.internal.swim.Swim;
 import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.internal.transport.EventLoopThread;
@@ -82,7 +82,7 @@ class SupervisorTest implements Supervisor.Owner, ProtocolDriver.Owner {
     public void connectionAttemptEnded(Address to, boolean isAccepted) {}
 
     @Override
-    public NodeMemory memory() {
-        return new NodeMemory(member -> List.of(), List::of);
+    public NodeHistorySource memory() {
+        return new NodeHistorySource(member -> List.of(), List::of);
     }
 }

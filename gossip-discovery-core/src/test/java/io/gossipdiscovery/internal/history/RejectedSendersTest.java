@@ -3,7 +3,7 @@ package io.gossipdiscovery.internal.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.shared.diagnostics.NodeActivity.RejectedSender;
-import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.model.Address;
 
 import org.junit.jupiter.api.Test;
@@ -18,9 +18,9 @@ class RejectedSendersTest {
 
     @Test
     void packetsAreCountedByHostAndReason() {
-        senders.add(Address.parse("10.0.0.1:7946"), Rejection.CLUSTER, now);
-        senders.add(Address.parse("10.0.0.1:7946"), Rejection.FOREIGN, now);
-        senders.add(Address.parse("10.0.0.1:9999"), Rejection.CLUSTER, now);
+        senders.add(Address.parse("10.0.0.1:7946"), DropReason.CLUSTER, now);
+        senders.add(Address.parse("10.0.0.1:7946"), DropReason.FOREIGN, now);
+        senders.add(Address.parse("10.0.0.1:9999"), DropReason.CLUSTER, now);
         assertThat(senders.list(now))
                 .containsExactly(
                         new RejectedSender("10.0.0.1", "FOREIGN", 1, START),
@@ -29,14 +29,14 @@ class RejectedSendersTest {
 
     @Test
     void whatHappensInEachHealthyClusterIsIgnored() {
-        senders.add(Address.parse("10.0.0.1:7946"), Rejection.OWN_ADDRESS, now);
+        senders.add(Address.parse("10.0.0.1:7946"), DropReason.OWN_ADDRESS, now);
         assertThat(senders.list(now)).isEmpty();
     }
 
     @Test
     void onlyTheLatestSendersAreRemembered() {
         for (int i = 1; i <= RejectedSenders.MAX_SENDERS + 2; i++) {
-            senders.add(Address.parse("10.0.0." + i + ":7946"), Rejection.CLUSTER, now);
+            senders.add(Address.parse("10.0.0." + i + ":7946"), DropReason.CLUSTER, now);
         }
         assertThat(senders.list(now))
                 .hasSize(RejectedSenders.MAX_SENDERS)
@@ -46,7 +46,7 @@ class RejectedSendersTest {
 
     @Test
     void sendersAreForgottenAfterTenMinutes() {
-        senders.add(Address.parse("10.0.0.1:7946"), Rejection.CLUSTER, now);
+        senders.add(Address.parse("10.0.0.1:7946"), DropReason.CLUSTER, now);
         now = START.plusSeconds(601);
         assertThat(senders.list(now)).isEmpty();
     }

@@ -3,7 +3,7 @@ package io.gossipdiscovery.internal.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.metrics.Counters.Count;
-import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
@@ -78,7 +78,7 @@ class CountersTest {
     void eachReasonHasACounter() {
         assertThat(counters.snapshot().keySet())
                 .filteredOn(name -> name.startsWith("rejected."))
-                .hasSize(Rejection.values().length)
+                .hasSize(DropReason.values().length)
                 .contains("rejected.foreign", "rejected.oversized", "rejected.capacity");
     }
 
@@ -86,7 +86,7 @@ class CountersTest {
     void eachCounterIsIndependent() {
         counters.add(Count.UDP_BYTES_SENT, 60);
         counters.add(Count.UDP_BYTES_SENT, 40);
-        counters.packetRejected(Address.v4(1, 1), Rejection.FOREIGN);
+        counters.packetRejected(Address.v4(1, 1), DropReason.FOREIGN);
         counters.add(Counters.Count.FAILURES, 1);
         assertThat(counters.snapshot())
                 .containsEntry("udp.bytes.sent", 100L)

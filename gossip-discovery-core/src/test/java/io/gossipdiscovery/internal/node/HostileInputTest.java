@@ -13,7 +13,7 @@ import io.gossipdiscovery.internal.metrics.Counters;
 import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.PacketWriter;
-import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
 import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.internal.transport.TcpLimits;
@@ -53,7 +53,7 @@ class HostileInputTest {
         void doTo(GossipDiscovery node) throws IOException;
     }
 
-    private record Case(String name, Rejection counted, Deed deed) {
+    private record Case(String name, DropReason counted, Deed deed) {
         @Override
         public String toString() {
             return name;
@@ -65,38 +65,38 @@ class HostileInputTest {
         byte[] foreign = packet("another", STRANGER);
         byte[] half = Arrays.copyOf(ping, ping.length / 2);
         return Stream.of(
-                datagram("an empty datagram", Rejection.TRUNCATED, new byte[0]),
-                datagram("one byte", Rejection.TRUNCATED, Arrays.copyOf(ping, 1)),
-                datagram("half a header", Rejection.TRUNCATED, Arrays.copyOf(ping, 4)),
-                datagram("half a packet", Rejection.CORRUPT, half),
-                datagram("another program's", Rejection.FOREIGN, text("d1:ad2:id20:abcdefghij")),
+                datagram("an empty datagram", DropReason.TRUNCATED, new byte[0]),
+                datagram("one byte", DropReason.TRUNCATED, Arrays.copyOf(ping, 1)),
+                datagram("half a header", DropReason.TRUNCATED, Arrays.copyOf(ping, 4)),
+                datagram("half a packet", DropReason.CORRUPT, half),
+                datagram("another program's", DropReason.FOREIGN, text("d1:ad2:id20:abcdefghij")),
                 datagram(
                         "another version's",
-                        Rejection.VERSION,
+                        DropReason.VERSION,
                         summed(with(with(with(ping, 14, 9), 15, 9), 16, 9))),
-                datagram("an altered byte", Rejection.CORRUPT, with(ping, 20, 99)),
+                datagram("an altered byte", DropReason.CORRUPT, with(ping, 20, 99)),
                 datagram(
                         "an unknown message",
-                        Rejection.UNKNOWN_MESSAGE,
+                        DropReason.UNKNOWN_MESSAGE,
                         summed(with(ping, 40, 99))),
-                datagram("another cluster's", Rejection.CLUSTER, foreign),
-                datagram("a byte too many", Rejection.OVERSIZED, Arrays.copyOf(ping, 1501)),
-                datagram("far too many", Rejection.OVERSIZED, Arrays.copyOf(ping, 60_000)),
-                new Case("our own voice", Rejection.OWN_ADDRESS, HostileInputTest::echo),
-                stream("an HTTP request", Rejection.FOREIGN, text("GET / HTTP/1.1\r\n\r\n")),
-                stream("a TLS hello", Rejection.FOREIGN, new byte[] {22, 3, 1, 0, 90, 1, 0, 0}),
+                datagram("another cluster's", DropReason.CLUSTER, foreign),
+                datagram("a byte too many", DropReason.OVERSIZED, Arrays.copyOf(ping, 1501)),
+                datagram("far too many", DropReason.OVERSIZED, Arrays.copyOf(ping, 60_000)),
+                new Case("our own voice", DropReason.OWN_ADDRESS, HostileInputTest::echo),
+                stream("an HTTP request", DropReason.FOREIGN, text("GET / HTTP/1.1\r\n\r\n")),
+                stream("a TLS hello", DropReason.FOREIGN, new byte[] {22, 3, 1, 0, 90, 1, 0, 0}),
                 stream(
                         "a frame too long",
-                        Rejection.OVERSIZED,
+                        DropReason.OVERSIZED,
                         header(WireFormat.MAX_TCP_BYTES + PacketCipher.ADDED_BYTES + 1)),
-                stream("a length below zero", Rejection.OVERSIZED, header(-1)),
-                stream("a connection closed at once", Rejection.EMPTY, new byte[0]),
-                stream("half a header", Rejection.TRUNCATED, Arrays.copyOf(header(9), 6)),
-                stream("half a frame", Rejection.TRUNCATED, frame(ping.length, half)),
-                stream("a frame with half a packet", Rejection.CORRUPT, frame(half)),
-                stream("a frame with nothing", Rejection.TRUNCATED, frame(new byte[0])),
-                stream("a frame of another program", Rejection.FOREIGN, frame(text("hello"))),
-                stream("a frame of another cluster", Rejection.CLUSTER, frame(foreign)),
+                stream("a length below zero", DropReason.OVERSIZED, header(-1)),
+                stream("a connection closed at once", DropReason.EMPTY, new byte[0]),
+                stream("half a header", DropReason.TRUNCATED, Arrays.copyOf(header(9), 6)),
+                stream("half a frame", DropReason.TRUNCATED, frame(ping.length, half)),
+                stream("a frame with half a packet", DropReason.CORRUPT, frame(half)),
+                stream("a frame with nothing", DropReason.TRUNCATED, frame(new byte[0])),
+                stream("a frame of another program", DropReason.FOREIGN, frame(text("hello"))),
+                stream("a frame of another cluster", DropReason.CLUSTER, frame(foreign)),
                 silence("silence from the start", new byte[0]),
                 silence("silence in the midst of a frame", frame(ping.length, half)));
     }
@@ -159,11 +159,11 @@ class HostileInputTest {
         return rejections;
     }
 
-    private static Case datagram(String name, Rejection counted, byte[] bytes) {
+    private static Case datagram(String name, DropReason counted, byte[] bytes) {
         return new Case(name, counted, node -> throwAt(node, bytes));
     }
 
-    private static Case stream(String name, Rejection counted, byte[] bytes) {
+    private static Case stream(String name, DropReason counted, byte[] bytes) {
         return new Case(
                 name,
                 counted,
@@ -178,7 +178,7 @@ class HostileInputTest {
     private static Case silence(String name, byte[] bytes) {
         return new Case(
                 name,
-                Rejection.TRUNCATED,
+                DropReason.TRUNCATED,
                 node -> {
                     try (Socket socket = connected(node)) {
                         socket.getOutputStream().write(bytes);

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.MetadataCodec;
-import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
@@ -38,7 +38,7 @@ class ClusterMetadataLimitTest {
     @Test
     void metadataBeyondTheLimitIsRefusedButItsOwnerIsAMember() {
         receiveLargeMetadata();
-        assertThat(node.rejections).isNotEmpty().containsOnly(Rejection.METADATA_LIMIT);
+        assertThat(node.rejections).isNotEmpty().containsOnly(DropReason.METADATA_LIMIT);
         assertThat(node.swim.members())
                 .hasSize(2 + TOO_MANY)
                 .allMatch(member -> member.status() == MemberStatus.ALIVE);
@@ -87,7 +87,7 @@ class ClusterMetadataLimitTest {
 
         node.receiveByTcp(A, new Message.Gossip(), new Rumor.Metadata(large(1), 2, twiceAsLarge));
 
-        assertThat(node.rejections).containsExactly(Rejection.METADATA_LIMIT);
+        assertThat(node.rejections).containsExactly(DropReason.METADATA_LIMIT);
     }
 
     private void receiveLargeMetadata() {

@@ -77,7 +77,7 @@ class DetailsTest {
                         node.now,
                         CLIENT.address(),
                         writer.finish(),
-                        new NodeMemory(address -> history, List::of));
+                        new NodeHistorySource(address -> history, List::of));
         assertThat(answer).hasSize(1);
         assertThat(answer.get(0).remaining()).isLessThanOrEqualTo(WireFormat.MAX_TCP_BYTES);
         Message report =

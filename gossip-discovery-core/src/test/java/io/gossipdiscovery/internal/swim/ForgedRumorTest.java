@@ -8,7 +8,7 @@ import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.swim.message.Message;
-import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
@@ -80,7 +80,7 @@ class ForgedRumorTest {
         node.receive(B, new Rumor.Suspect(SELF, Long.MAX_VALUE, B, NO_REPLY));
         node.receive(B, new Rumor.Dead(nodeId(9, 1), (1L << 62) + 1, B, 0, NO_REPLY, null));
         node.receive(B, metadata(A, (1L << 62) + 1, "forged"));
-        assertThat(node.rejections).hasSize(4).containsOnly(Rejection.COUNTER_TOO_HIGH);
+        assertThat(node.rejections).hasSize(4).containsOnly(DropReason.COUNTER_TOO_HIGH);
         assertThat(node.member(A).status()).isEqualTo(MemberStatus.ALIVE);
         assertThat(node.swim.members().get(0).incarnation()).isEqualTo(1);
         assertThat(node.member(nodeId(9, 1))).isNull();
@@ -107,7 +107,7 @@ class ForgedRumorTest {
         TestNode node = TestNode.withMembers(A);
         node.receive(A, metadata(A, 1, "service"));
         node.receive(B, new Rumor.Metadata(nodeId(2, 101), 1, new byte[] {9, 9, 9}));
-        assertThat(node.rejections).containsExactly(Rejection.MALFORMED);
+        assertThat(node.rejections).containsExactly(DropReason.MALFORMED);
         assertThat(node.member(A).id()).isEqualTo(A);
         assertThat(node.member(A).isVisible()).isTrue();
     }
@@ -140,7 +140,7 @@ class ForgedRumorTest {
         Address from = Address.parse("10.9.9.9:9");
         node.swim.receive(node.now, TransportKind.UDP, from, ByteBuffer.wrap(new byte[] {1, 2, 3}));
         node.swim.receive(node.now, TransportKind.UDP, from, ByteBuffer.allocate(0));
-        assertThat(node.rejections).containsExactly(Rejection.FOREIGN, Rejection.TRUNCATED);
+        assertThat(node.rejections).containsExactly(DropReason.FOREIGN, DropReason.TRUNCATED);
         assertThat(node.swim.viewHash()).isEqualTo(hash);
         assertThat(node.changes).isEmpty();
         assertThat(node.sent).isEmpty();
@@ -150,7 +150,7 @@ class ForgedRumorTest {
     void packetsFromOurOwnAddressAreDropped() {
         TestNode node = TestNode.withMembers(A);
         node.receive(SELF, new Message.Ping(1, 1, 0));
-        assertThat(node.rejections).containsExactly(Rejection.OWN_ADDRESS);
+        assertThat(node.rejections).containsExactly(DropReason.OWN_ADDRESS);
         assertThat(node.sent).isEmpty();
     }
 }

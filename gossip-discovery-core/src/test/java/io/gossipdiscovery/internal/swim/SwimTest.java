@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence;
 import io.gossipdiscovery.internal.swim.message.Message;
-import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.runtime.TcpOutcome;
@@ -36,7 +36,7 @@ class SwimTest {
         node.receive(A, SELF.generation() - 1, new Message.Ping(9, 0, 0));
         assertThat(node.takeSent(Message.Replaced.class))
                 .containsExactly(new Message.Replaced(9, SELF.generation() - 1));
-        assertThat(node.rejections).containsExactly(Rejection.WRONG_GENERATION);
+        assertThat(node.rejections).containsExactly(DropReason.WRONG_GENERATION);
     }
 
     @Test

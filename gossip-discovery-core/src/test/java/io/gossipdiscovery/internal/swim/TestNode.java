@@ -8,7 +8,7 @@ import io.gossipdiscovery.internal.swim.message.MetadataCodec;
 import io.gossipdiscovery.internal.swim.message.Packet;
 import io.gossipdiscovery.internal.swim.message.PacketReader;
 import io.gossipdiscovery.internal.swim.message.PacketWriter;
-import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.RumorCodec;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
@@ -52,7 +52,7 @@ public final class TestNode implements Outbox, SwimListener {
     public final Swim swim;
     public final List<Sent> sent = new ArrayList<>();
     public final List<Sent> lifelines = new ArrayList<>();
-    public final List<Rejection> rejections = new ArrayList<>();
+    public final List<DropReason> rejections = new ArrayList<>();
     public final List<Member> changes = new ArrayList<>();
     public final List<Integer> healthScores = new ArrayList<>();
     public final List<Long> questions = new ArrayList<>();
@@ -251,7 +251,7 @@ public final class TestNode implements Outbox, SwimListener {
     }
 
     @Override
-    public void packetRejected(Address from, Rejection reason) {
+    public void packetRejected(Address from, DropReason reason) {
         rejections.add(reason);
     }
 

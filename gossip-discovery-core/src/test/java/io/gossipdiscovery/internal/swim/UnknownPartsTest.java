@@ -5,7 +5,7 @@ import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.swim.message.Message;
-import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.model.NodeId;
 
@@ -26,7 +26,7 @@ class UnknownPartsTest {
         node.receive(A, new Message.Unknown(), new Rumor.Alive(B, 7));
 
         assertThat(node.member(B).incarnation()).isEqualTo(7);
-        assertThat(node.rejections).containsExactly(Rejection.UNKNOWN_MESSAGE);
+        assertThat(node.rejections).containsExactly(DropReason.UNKNOWN_MESSAGE);
     }
 
     @Test

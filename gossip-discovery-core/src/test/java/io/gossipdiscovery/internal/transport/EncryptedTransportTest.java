@@ -10,7 +10,7 @@ import io.gossipdiscovery.internal.encryption.PacketCipher;
 import io.gossipdiscovery.internal.metrics.Counters;
 import io.gossipdiscovery.internal.shared.client.NodeClient;
 import io.gossipdiscovery.internal.shared.config.NodeConfig;
-import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.model.Address;
 
@@ -53,7 +53,7 @@ class EncryptedTransportTest {
 
         assertThatExceptionOfType(NodeClient.WrongKeyException.class)
                 .isThrownBy(() -> new NodeClient(NodeConfig.lan()).members(address));
-        assertThat(end.rejections).contains(Rejection.NOT_ENCRYPTED);
+        assertThat(end.rejections).contains(DropReason.NOT_ENCRYPTED);
         assertThat(warnings).isEmpty();
 
         end.send(TransportKind.TCP, address, new byte[] {'G', 'D', 0});

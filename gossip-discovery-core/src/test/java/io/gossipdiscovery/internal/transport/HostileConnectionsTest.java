@@ -3,7 +3,7 @@ package io.gossipdiscovery.internal.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.metrics.Counters;
-import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
 import io.gossipdiscovery.model.Address;
@@ -44,7 +44,7 @@ class HostileConnectionsTest {
         for (int i = 0; i < 100; i++) {
             connect(node, "127.0.1." + (1 + i)).getOutputStream().write(LARGE, 0, 60_000);
         }
-        Await.until("the limit is reached", () -> node.rejections.contains(Rejection.CAPACITY));
+        Await.until("the limit is reached", () -> node.rejections.contains(DropReason.CAPACITY));
 
         connect(node, "127.0.0.2").getOutputStream().write(LARGE);
 
@@ -64,7 +64,7 @@ class HostileConnectionsTest {
         }
         awaitReading(node);
         connect(node, "127.0.0.3");
-        Await.until("one is closed", () -> node.rejections.contains(Rejection.CAPACITY));
+        Await.until("one is closed", () -> node.rejections.contains(DropReason.CAPACITY));
 
         member.getOutputStream().write(LARGE, 10, LARGE.length - 10);
 
@@ -77,7 +77,7 @@ class HostileConnectionsTest {
         Socket stranger = connect(node, "127.0.0.3");
         stranger.getOutputStream().write(LARGE, 0, 10);
         Await.until("it is closed", () -> !canWrite(stranger));
-        assertThat(node.rejections).containsExactly(Rejection.TRUNCATED);
+        assertThat(node.rejections).containsExactly(DropReason.TRUNCATED);
     }
 
     /** A stranger gets an answer if he has recorded a query. */

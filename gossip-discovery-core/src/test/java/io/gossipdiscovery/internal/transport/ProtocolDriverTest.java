@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.metrics.Counters;
 import io.gossipdiscovery.internal.shared.config.NodeConfig;
-import io.gossipdiscovery.internal.swim.NodeMemory;
+import io.gossipdiscovery.internal.swim.NodeHistorySource;
 import io.gossipdiscovery.internal.swim.Swim;
-import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.WireVersions;
 import io.gossipdiscovery.internal.swim.runtime.Listeners;
 import io.gossipdiscovery.internal.swim.runtime.Outbox;
@@ -153,7 +153,7 @@ class ProtocolDriverTest implements ProtocolDriver.Owner, SwimListener, Outbox {
         eventLoop.execute(
                 () -> {
                     int before = turns.get();
-                    driver.packetRejected(Address.parse("127.0.0.9:1"), Rejection.UNKNOWN_KEY);
+                    driver.packetRejected(Address.parse("127.0.0.9:1"), DropReason.UNKNOWN_KEY);
                     eventLoop.execute(() -> ended.complete(turns.get() - before));
                 });
         assertThat(ended.join()).isPositive();
@@ -209,7 +209,7 @@ class ProtocolDriverTest implements ProtocolDriver.Owner, SwimListener, Outbox {
     public void closeLifeline(Address to) {}
 
     @Override
-    public void packetRejected(Address from, Rejection reason) {
+    public void packetRejected(Address from, DropReason reason) {
         events.add("rejected");
     }
 
@@ -222,8 +222,8 @@ class ProtocolDriverTest implements ProtocolDriver.Owner, SwimListener, Outbox {
     }
 
     @Override
-    public NodeMemory memory() {
-        return new NodeMemory(member -> List.of(), List::of);
+    public NodeHistorySource memory() {
+        return new NodeHistorySource(member -> List.of(), List::of);
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.internal.transport;
 
-import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.runtime.TcpOutcome;
 import io.gossipdiscovery.model.Address;
@@ -19,7 +19,7 @@ final class RecordingEnd implements TransportListener {
 
     final EventLoopThread eventLoop;
     final List<Arrival> arrivals = new CopyOnWriteArrayList<>();
-    final List<Rejection> rejections = new CopyOnWriteArrayList<>();
+    final List<DropReason> rejections = new CopyOnWriteArrayList<>();
     final List<Address> delivered = new CopyOnWriteArrayList<>();
     final List<Address> refused = new CopyOnWriteArrayList<>();
     final List<Address> broken = new CopyOnWriteArrayList<>();
@@ -99,7 +99,7 @@ final class RecordingEnd implements TransportListener {
     }
 
     @Override
-    public void packetRejected(Address from, Rejection reason) {
+    public void packetRejected(Address from, DropReason reason) {
         rejections.add(reason);
     }
 }

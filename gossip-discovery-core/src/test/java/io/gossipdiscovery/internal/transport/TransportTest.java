@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossipdiscovery.internal.metrics.Counters;
-import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
 import io.gossipdiscovery.model.Address;
@@ -135,7 +135,7 @@ class TransportTest {
         guest(one, "127.0.0.4");
         assertThat(isClosed(second)).as("the oldest of all").isTrue();
         one.awaitNextIteration();
-        assertThat(one.rejections).containsExactly(Rejection.CAPACITY, Rejection.CAPACITY);
+        assertThat(one.rejections).containsExactly(DropReason.CAPACITY, DropReason.CAPACITY);
     }
 
     @Test

@@ -15,16 +15,16 @@ import io.gossipdiscovery.spring.internal.node.ConfigMapping;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.node.NodeSettings;
 import io.gossipdiscovery.spring.internal.node.StartupJoin;
-import io.gossipdiscovery.spring.internal.registration.Drain;
+import io.gossipdiscovery.spring.internal.registration.ShutdownDrain;
 import io.gossipdiscovery.spring.internal.registration.GossipAutoServiceRegistration;
 import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
 import io.gossipdiscovery.spring.internal.registration.OwnInstance;
-import io.gossipdiscovery.spring.internal.registration.RunnerWarning;
+import io.gossipdiscovery.spring.internal.registration.BlockingRunnerWarning;
 import io.gossipdiscovery.spring.internal.registration.SettingsRefresh;
 import io.gossipdiscovery.spring.internal.registration.StatusFileCheck;
 import io.gossipdiscovery.spring.internal.settings.BridgePorts;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
-import io.gossipdiscovery.spring.internal.settings.LeftoverSwitch;
+import io.gossipdiscovery.spring.internal.settings.OldRegistryOptOutCheck;
 import io.gossipdiscovery.spring.internal.settings.SettingsCheck;
 import io.gossipdiscovery.spring.internal.settings.TestIsolation;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
@@ -113,7 +113,7 @@ public final class GossipDiscoveryAutoConfiguration {
             ObjectProvider<NodeStarter> starters,
             ObjectProvider<SeedSource> seeds,
             Environment environment) {
-        LeftoverSwitch.DISCOVERY.check(environment, config.bind());
+        OldRegistryOptOutCheck.DISCOVERY.check(environment, config.bind());
         List<SeedSource> moreSeeds = seeds.orderedStream().toList();
         NodeStarter starter = starters.getIfAvailable(() -> NodeStarter.SOCKETS);
         return new NodeLifecycle(
@@ -145,9 +145,9 @@ public final class GossipDiscoveryAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
-    Drain gossipDrain(
+    ShutdownDrain gossipDrain(
             NodeLifecycle node, GossipDiscoveryProperties properties, Environment environment) {
-        return new Drain(node, properties.shutdown().drain(), environment, null);
+        return new ShutdownDrain(node, properties.shutdown().drain(), environment, null);
     }
 
     @Bean
@@ -169,8 +169,8 @@ public final class GossipDiscoveryAutoConfiguration {
             OwnInstance own,
             NodeLifecycle node,
             Environment environment) {
-        LeftoverSwitch.REGISTRATION.check(environment, node.config().bind());
-        LeftoverSwitch.HOLD.check(environment, node.config().bind());
+        OldRegistryOptOutCheck.REGISTRATION.check(environment, node.config().bind());
+        OldRegistryOptOutCheck.HOLD.check(environment, node.config().bind());
         return own.createRegistration(properties);
     }
 
@@ -199,19 +199,19 @@ public final class GossipDiscoveryAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
     @ConditionalOnGossipRegistration
-    Drain gossipChildDrain(
+    ShutdownDrain gossipChildDrain(
             NodeLifecycle node,
             GossipDiscoveryProperties properties,
             Environment environment,
             GossipAutoServiceRegistration registration) {
-        return new Drain(node, properties.shutdown().drain(), environment, registration);
+        return new ShutdownDrain(node, properties.shutdown().drain(), environment, registration);
     }
 
     @Bean
     @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
     @ConditionalOnGossipRegistration
-    RunnerWarning gossipRunnerWarning(ApplicationContext context) {
-        return new RunnerWarning(context, RunnerWarning.LIMIT);
+    BlockingRunnerWarning gossipRunnerWarning(ApplicationContext context) {
+        return new BlockingRunnerWarning(context, BlockingRunnerWarning.LIMIT);
     }
 
     @Bean

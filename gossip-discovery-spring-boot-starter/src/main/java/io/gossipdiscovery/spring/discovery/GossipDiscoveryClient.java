@@ -1,9 +1,9 @@
 package io.gossipdiscovery.spring.discovery;
 
 import io.gossipdiscovery.annotation.UnstableApi;
-import io.gossipdiscovery.internal.shared.Printable;
+import io.gossipdiscovery.internal.shared.TextSanitizer;
 import io.gossipdiscovery.routing.Router;
-import io.gossipdiscovery.spring.internal.discovery.LazyCopy;
+import io.gossipdiscovery.spring.internal.discovery.LazyCopyList;
 import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
 import io.gossipdiscovery.spring.node.GossipNode;
 
@@ -78,14 +78,14 @@ public class GossipDiscoveryClient implements DiscoveryClient {
     /** Returns the service's instances in a new list, which the caller may sort or change. */
     @Override
     public List<ServiceInstance> getInstances(String serviceId) {
-        return new LazyCopy<>(
+        return new LazyCopyList<>(
                 instances.of(serviceId, listing.route(node.awaitCatalog(serviceId), serviceId)));
     }
 
     /** Returns the sorted names of the services that have live, lost or remote instances. */
     @Override
     public List<String> getServices() {
-        return new LazyCopy<>(node.awaitCatalog().services());
+        return new LazyCopyList<>(node.awaitCatalog().services());
     }
 
     /**
@@ -107,7 +107,7 @@ public class GossipDiscoveryClient implements DiscoveryClient {
         try {
             return filter.isWanted(instance);
         } catch (RuntimeException e) {
-            log.warn("Ignored {}, because an InstanceFilter failed: {}", instance, Printable.of(e));
+            log.warn("Ignored {}, because an InstanceFilter failed: {}", instance, TextSanitizer.of(e));
             log.debug("{} failed for {}", filter, instance, e);
             return false;
         }

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.discovery;
 
-import io.gossipdiscovery.spring.internal.node.FirstView;
+import io.gossipdiscovery.spring.internal.node.InitialViewWaiter;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
@@ -69,7 +69,7 @@ public class GossipReactiveDiscoveryClient implements ReactiveDiscoveryClient {
         return reactiveProbe()
                 .subscribeOn(Schedulers.boundedElastic())
                 .onErrorComplete(any -> client.isReady(service)) // a stopped node has its last view
-                .thenMany(Flux.interval(FirstView.POLL_INTERVAL))
+                .thenMany(Flux.interval(InitialViewWaiter.POLL_INTERVAL))
                 .filter(any -> client.isReady(service))
                 .next();
     }

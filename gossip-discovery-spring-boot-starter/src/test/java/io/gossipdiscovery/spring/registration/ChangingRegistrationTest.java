@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.Applications;
-import io.gossipdiscovery.spring.internal.registration.RunnerWarning;
+import io.gossipdiscovery.spring.internal.registration.BlockingRunnerWarning;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.AfterEach;
@@ -194,8 +194,8 @@ class ChangingRegistrationTest {
     @Configuration(proxyBeanMethods = false)
     static class Endless implements ApplicationRunner {
         @Bean
-        static RunnerWarning earlyWarning(ApplicationContext context) {
-            return new RunnerWarning(context, Duration.ofMillis(300));
+        static BlockingRunnerWarning earlyWarning(ApplicationContext context) {
+            return new BlockingRunnerWarning(context, Duration.ofMillis(300));
         }
 
         @Override

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.fuzzing;
 
 import io.gossipdiscovery.internal.shared.config.NodeConfig;
-import io.gossipdiscovery.internal.swim.NodeMemory;
+import io.gossipdiscovery.internal.swim.NodeHistorySource;
 import io.gossipdiscovery.internal.swim.Swim;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.membership.MemberState;
@@ -212,7 +212,7 @@ final class CheckedNode implements Outbox, SwimListener {
                         now,
                         address,
                         ByteBuffer.wrap(request),
-                        new NodeMemory(member -> List.of(), List::of))
+                        new NodeHistorySource(member -> List.of(), List::of))
                 .stream()
                 .flatMap(part -> reader.read(TransportKind.TCP, address, part).rumors().stream())
                 .toList();

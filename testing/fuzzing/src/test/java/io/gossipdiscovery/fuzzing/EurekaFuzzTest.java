@@ -7,10 +7,10 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.access.Party;
 import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
-import io.gossipdiscovery.bridge.internal.eureka.Documents;
+import io.gossipdiscovery.bridge.internal.eureka.EurekaResponseWriter;
 import io.gossipdiscovery.bridge.internal.eureka.EurekaApi;
 import io.gossipdiscovery.bridge.internal.eureka.RegistrationReader;
-import io.gossipdiscovery.bridge.internal.http.Refusal;
+import io.gossipdiscovery.bridge.internal.http.HttpStatusException;
 import io.gossipdiscovery.bridge.internal.http.Request;
 import io.gossipdiscovery.bridge.internal.readiness.ReadinessTracker;
 import io.gossipdiscovery.bridge.internal.registry.EurekaField;
@@ -102,7 +102,7 @@ class EurekaFuzzTest {
         for (Instance held : NODE.held().all()) {
             EurekaRegistration registration = EurekaRegistration.unpack(held);
             assertThat(registration.pack()).isEqualTo(held);
-            byte[] json = new Documents(true, false).instance(registration).body();
+            byte[] json = new EurekaResponseWriter(true, false).instance(registration).body();
             Map<String, String> shown = new HashMap<>(held.metadata());
             shown.remove(Instance.PROBE); // the bridge adds this for the other nodes only
             assertThat(
@@ -110,7 +110,7 @@ class EurekaFuzzTest {
                                     .with(EurekaField.OWNER, registration.get(EurekaField.OWNER))
                                     .pack())
                     .isEqualTo(held.withMetadata(shown));
-            byte[] xml = new Documents(false, false).instance(registration).body();
+            byte[] xml = new EurekaResponseWriter(false, false).instance(registration).body();
             XMLStreamReader reader = XML.createXMLStreamReader(new ByteArrayInputStream(xml));
             while (reader.hasNext()) {
                 reader.next();
@@ -136,7 +136,7 @@ class EurekaFuzzTest {
                                     .with(body, Party.unrestricted("10.0.0.1"), Runnable::run))
                     .join()
                     .status();
-        } catch (Refusal refusal) {
+        } catch (HttpStatusException refusal) {
             return refusal.response().status();
         }
     }

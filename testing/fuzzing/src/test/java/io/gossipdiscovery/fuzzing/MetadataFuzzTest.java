@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 
-import io.gossipdiscovery.internal.shared.Printable;
+import io.gossipdiscovery.internal.shared.TextSanitizer;
 import io.gossipdiscovery.internal.swim.message.MetadataCodec;
 import io.gossipdiscovery.model.NodeMetadata;
 
@@ -24,7 +24,7 @@ class MetadataFuzzTest {
     void anyBytesAreReadOrRejected(byte[] bytes) {
         NodeMetadata metadata =
                 MetadataCodec.decode(
-                        1, bytes, reason -> assertThat(Printable.isPrintable(reason)).isTrue());
+                        1, bytes, reason -> assertThat(TextSanitizer.isPrintable(reason)).isTrue());
         if (metadata != null) {
             assertThat(MetadataCodec.decode(1, MetadataCodec.encode(metadata), Assertions::fail))
                     .isEqualTo(metadata);

@@ -5,7 +5,7 @@ import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.catalog.PortChecks;
 import io.gossipdiscovery.internal.shared.TcpProbe;
 import io.gossipdiscovery.internal.swim.message.Message;
-import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.runtime.Outbox;
@@ -182,7 +182,7 @@ final class NodeOutput implements Outbox, SwimListener {
     }
 
     @Override
-    public void packetRejected(Address from, Rejection reason) {
+    public void packetRejected(Address from, DropReason reason) {
         rejections++;
         note("rejects", reason);
     }

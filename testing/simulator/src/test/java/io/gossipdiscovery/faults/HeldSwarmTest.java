@@ -3,7 +3,7 @@ package io.gossipdiscovery.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.internal.catalog.Claims;
+import io.gossipdiscovery.internal.catalog.HeldInstanceClaims;
 import io.gossipdiscovery.internal.catalog.MemberCatalog;
 import io.gossipdiscovery.internal.swim.message.MetadataCodec;
 import io.gossipdiscovery.model.Holding;
@@ -33,7 +33,7 @@ class HeldSwarmTest {
     private static final int KEYS = 80;
 
     /** The claims of each process, which is known by its events. */
-    private final Map<Object, Claims> claims = new IdentityHashMap<>();
+    private final Map<Object, HeldInstanceClaims> claims = new IdentityHashMap<>();
 
     private SimCluster cluster;
     private SplittableRandom random;
@@ -111,8 +111,8 @@ class HeldSwarmTest {
         }
     }
 
-    private void change(SimNode node, BiPredicate<Claims, MemberCatalog> change) {
-        Claims own = claims.computeIfAbsent(node.events(), any -> new Claims(MetadataCodec::size));
+    private void change(SimNode node, BiPredicate<HeldInstanceClaims, MemberCatalog> change) {
+        HeldInstanceClaims own = claims.computeIfAbsent(node.events(), any -> new HeldInstanceClaims(MetadataCodec::size));
         if (change.test(own, (MemberCatalog) node.catalog())) {
             cluster.setHeld(node.index(), own.announced());
         }

@@ -5,7 +5,7 @@ import io.gossipdiscovery.bridge.internal.runtime.Scheduler;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.HeldInstances;
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
-import io.gossipdiscovery.internal.catalog.Claims;
+import io.gossipdiscovery.internal.catalog.HeldInstanceClaims;
 import io.gossipdiscovery.internal.catalog.PortChecks;
 import io.gossipdiscovery.internal.shared.TcpProbe.Result;
 import io.gossipdiscovery.internal.swim.message.MetadataCodec;
@@ -44,7 +44,7 @@ final class NodeProcess implements ClusterNode, HeldInstances, Scheduler {
 
     private final SimNode node;
     private final CatalogKeeper keeper = new CatalogKeeper();
-    private final Claims claims = new Claims(MetadataCodec::size);
+    private final HeldInstanceClaims claims = new HeldInstanceClaims(MetadataCodec::size);
     private final Map<String, SiteLink> links = new TreeMap<>();
     private final Map<ProblemKind, Optional<String>> problems = new HashMap<>();
     private final List<Runnable> watchers = new ArrayList<>();

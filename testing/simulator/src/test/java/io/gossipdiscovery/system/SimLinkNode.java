@@ -1,7 +1,7 @@
 package io.gossipdiscovery.system;
 
 import io.gossipdiscovery.bridge.internal.exports.Exporter;
-import io.gossipdiscovery.bridge.internal.http.Refusal;
+import io.gossipdiscovery.bridge.internal.http.HttpStatusException;
 import io.gossipdiscovery.bridge.internal.http.Response;
 import io.gossipdiscovery.bridge.internal.imports.Link;
 import io.gossipdiscovery.bridge.internal.link.LinkContext;
@@ -139,13 +139,13 @@ final class SimLinkNode implements LinkNetwork {
         private void handle(byte[] message) {
             try {
                 peer.exporter.poll(message).whenComplete(this::reply);
-            } catch (Refusal e) {
+            } catch (HttpStatusException e) {
                 reply(null, e);
             }
         }
 
         private void reply(@Nullable Response answer, @Nullable Throwable error) {
-            if (error != null && !(error instanceof Refusal)) {
+            if (error != null && !(error instanceof HttpStatusException)) {
                 world.in(
                         Duration.ZERO,
                         () -> {
@@ -154,7 +154,7 @@ final class SimLinkNode implements LinkNetwork {
                 return;
             }
             Response response =
-                    error instanceof Refusal refusal
+                    error instanceof HttpStatusException refusal
                             ? refusal.response()
                             : Objects.requireNonNull(answer);
             process.schedule(ONE_WAY_MILLIS, () -> receive(response));

@@ -3,7 +3,7 @@ package io.gossipdiscovery.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.WireVersions;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.Address;
@@ -32,7 +32,7 @@ class UpgradeTest implements SwimListener {
 
     private final Map<Address, Release> releases = new HashMap<>();
     private final Map<List<Address>, Integer> lastVersions = new HashMap<>();
-    private final Set<Rejection> rejections = EnumSet.noneOf(Rejection.class);
+    private final Set<DropReason> rejections = EnumSet.noneOf(DropReason.class);
     private final Set<String> conflicts = new HashSet<>();
     private final Set<NodeId> stopped = new HashSet<>();
     private int syncs;
@@ -43,7 +43,7 @@ class UpgradeTest implements SwimListener {
         SimCluster cluster = Scenario.formed(setup(NODES, seed));
         roll(cluster, Release.speaking(1, 1));
         roll(cluster, Release.CURRENT);
-        assertThat(rejections).contains(Rejection.UNKNOWN_MESSAGE);
+        assertThat(rejections).contains(DropReason.UNKNOWN_MESSAGE);
     }
 
     @RandomSeeds(2)
@@ -97,7 +97,7 @@ class UpgradeTest implements SwimListener {
                 .containsExactlyInAnyOrder(
                         SimAddresses.of(1) + " speaks versions 2 to 3, not version 1",
                         SimAddresses.of(0) + " speaks version 1, not versions 2 to 3");
-        assertThat(rejections).containsExactly(Rejection.VERSION);
+        assertThat(rejections).containsExactly(DropReason.VERSION);
         assertThat(lastVersions).containsEntry(List.of(SimAddresses.of(1), SimAddresses.of(0)), 2);
         assertThat(notices).isBetween(1, 100);
         assertThat(cluster.node(0).members())
@@ -150,7 +150,7 @@ class UpgradeTest implements SwimListener {
         assertThat(cluster.detections().all())
                 .allMatch(it -> it.status() == MemberStatus.LEFT && stopped.contains(it.member()));
         assertThat(cluster.silentGaps()).isEmpty();
-        assertThat(rejections).isSubsetOf(Rejection.UNKNOWN_MESSAGE, Rejection.WRONG_GENERATION);
+        assertThat(rejections).isSubsetOf(DropReason.UNKNOWN_MESSAGE, DropReason.WRONG_GENERATION);
     }
 
     private void assertAtRest(SimCluster cluster) {
@@ -186,7 +186,7 @@ class UpgradeTest implements SwimListener {
     }
 
     @Override
-    public void packetRejected(Address from, Rejection reason) {
+    public void packetRejected(Address from, DropReason reason) {
         rejections.add(reason);
     }
 

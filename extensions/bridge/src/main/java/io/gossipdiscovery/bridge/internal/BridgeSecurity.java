@@ -7,7 +7,7 @@ import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
 import io.gossipdiscovery.bridge.internal.config.BridgeSettingException;
 import io.gossipdiscovery.bridge.internal.http.AccessCheck;
-import io.gossipdiscovery.bridge.internal.runtime.Guarded;
+import io.gossipdiscovery.bridge.internal.runtime.ThreadFailureGuard;
 import io.gossipdiscovery.bridge.internal.runtime.ServerPorts;
 import io.gossipdiscovery.internal.shared.BackgroundLog;
 import io.netty.handler.ssl.SslContext;
@@ -115,7 +115,7 @@ final class BridgeSecurity {
 
     private void watch(Runnable reload) {
         fileReader.scheduleWithFixedDelay(
-                Guarded.task(reload), RELOAD_SECONDS, RELOAD_SECONDS, TimeUnit.SECONDS);
+                ThreadFailureGuard.task(reload), RELOAD_SECONDS, RELOAD_SECONDS, TimeUnit.SECONDS);
     }
 
     /**

@@ -4,7 +4,7 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.access.TlsFiles;
 import io.gossipdiscovery.bridge.internal.exports.Exporter;
 import io.gossipdiscovery.bridge.internal.http.AccessCheck;
-import io.gossipdiscovery.bridge.internal.http.Connections;
+import io.gossipdiscovery.bridge.internal.http.ConnectionQuotas;
 import io.gossipdiscovery.bridge.internal.http.HttpConnection;
 import io.gossipdiscovery.bridge.internal.imports.Link;
 import io.gossipdiscovery.bridge.internal.imports.SocketLinkNetwork;
@@ -15,7 +15,7 @@ import io.gossipdiscovery.bridge.internal.link.SiteSettings;
 import io.gossipdiscovery.bridge.internal.link.SiteWeight;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
-import io.gossipdiscovery.bridge.internal.runtime.Guarded;
+import io.gossipdiscovery.bridge.internal.runtime.ThreadFailureGuard;
 import io.gossipdiscovery.bridge.internal.runtime.Scheduler;
 import io.gossipdiscovery.bridge.internal.runtime.ServerPorts;
 import io.gossipdiscovery.internal.shared.BackgroundLog;
@@ -132,7 +132,7 @@ public final class LinkNode implements AutoCloseable {
         links.forEach(Link::announce);
         eachTick(() -> links.forEach(link -> link.tick(System.nanoTime())));
         fileReader.scheduleWithFixedDelay(
-                Guarded.task(() -> reload(keys)), RELOAD_SECONDS, RELOAD_SECONDS, TimeUnit.SECONDS);
+                ThreadFailureGuard.task(() -> reload(keys)), RELOAD_SECONDS, RELOAD_SECONDS, TimeUnit.SECONDS);
     }
 
     private void reload(List<LinkKeys> keys) {
@@ -150,7 +150,7 @@ public final class LinkNode implements AutoCloseable {
     }
 
     private void listen(InetSocketAddress wanted, Exporter exporter) {
-        Connections connections = new Connections(limits());
+        ConnectionQuotas connections = new ConnectionQuotas(limits());
         BridgeCounters counters = context.counters().http();
         ChannelFuture bind =
                 ServerPorts.bind(
@@ -180,9 +180,9 @@ public final class LinkNode implements AutoCloseable {
                 ServerPorts.text(bound));
     }
 
-    private static Connections.Limits limits() {
-        Connections.Limits usual = Connections.Limits.standard();
-        return new Connections.Limits(
+    private static ConnectionQuotas.Limits limits() {
+        ConnectionQuotas.Limits usual = ConnectionQuotas.Limits.standard();
+        return new ConnectionQuotas.Limits(
                 Math.min(MAX_CONNECTIONS, usual.connections()),
                 usual.strangers(),
                 usual.unsentBytes(),
@@ -192,7 +192,7 @@ public final class LinkNode implements AutoCloseable {
     }
 
     private void eachTick(Runnable task) {
-        loop.scheduleWithFixedDelay(Guarded.task(task), 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
+        loop.scheduleWithFixedDelay(ThreadFailureGuard.task(task), 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Returns the address that other sites poll, or empty if this node does not listen. */

@@ -9,10 +9,10 @@ import io.gossipdiscovery.bridge.internal.dns.DnsAnswers;
 import io.gossipdiscovery.bridge.internal.dns.DnsServer;
 import io.gossipdiscovery.bridge.internal.eureka.EurekaApi;
 import io.gossipdiscovery.bridge.internal.http.AccessCheck;
-import io.gossipdiscovery.bridge.internal.http.Connections;
-import io.gossipdiscovery.bridge.internal.http.Handler;
+import io.gossipdiscovery.bridge.internal.http.ConnectionQuotas;
+import io.gossipdiscovery.bridge.internal.http.RequestHandler;
 import io.gossipdiscovery.bridge.internal.http.HttpConnection;
-import io.gossipdiscovery.bridge.internal.http.Refusal;
+import io.gossipdiscovery.bridge.internal.http.HttpStatusException;
 import io.gossipdiscovery.bridge.internal.prometheus.PrometheusApi;
 import io.gossipdiscovery.bridge.internal.prometheus.StatusApi;
 import io.gossipdiscovery.bridge.internal.readiness.ReadinessTracker;
@@ -55,7 +55,7 @@ public final class RunningBridge implements Bridge {
     private final BridgeContext context;
     private final BridgeSecurity security;
     private final ReadinessTracker startup;
-    private final Connections connections = new Connections(Connections.Limits.standard());
+    private final ConnectionQuotas connections = new ConnectionQuotas(ConnectionQuotas.Limits.standard());
     private final Map<Api, InetSocketAddress> addresses = new EnumMap<>(Api.class);
 
     /** The watchers that the parts have added to the node. */
@@ -133,11 +133,11 @@ public final class RunningBridge implements Bridge {
     }
 
     private static <T> T notFound(Object request) {
-        throw new Refusal(404, "This port serves only /prometheus, /metrics and /health.");
+        throw new HttpStatusException(404, "This port serves only /prometheus, /metrics and /health.");
     }
 
-    private InetSocketAddress serveHttp(Api api, InetSocketAddress address, Handler routes) {
-        Handler handler =
+    private InetSocketAddress serveHttp(Api api, InetSocketAddress address, RequestHandler routes) {
+        RequestHandler handler =
                 new StatusApi(
                         context,
                         this::isReady,

@@ -21,7 +21,7 @@ import com.sun.net.httpserver.HttpsServer;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.LinkNode;
-import io.gossipdiscovery.bridge.internal.link.Answer;
+import io.gossipdiscovery.bridge.internal.link.PollResponse;
 import io.gossipdiscovery.bridge.internal.link.LinkCipher;
 import io.gossipdiscovery.bridge.internal.link.PollFailure;
 import io.gossipdiscovery.bridge.sites.Proxy.Reply;
@@ -116,9 +116,9 @@ class LinkSecurityTest {
         var cipher =
                 LinkCipher.forAnswers(List.of(Base64.getDecoder().decode(sites.key)), "us", "eu");
         try {
-            Answer it = Answer.read(cipher.decrypt(reply.body()));
+            PollResponse it = PollResponse.read(cipher.decrypt(reply.body()));
             var changed =
-                    new Answer(
+                    new PollResponse(
                             it.session(),
                             it.number(),
                             it.waitedMillis(),
@@ -150,7 +150,7 @@ class LinkSecurityTest {
                         expect(
                                 "us has no link to eu with this key. Compare the names of the sites",
                                 reflected -> new Reply(200, reflected)),
-                        expect(noLink, it -> new Reply(200, new byte[Answer.MAX_BYTES + 1])),
+                        expect(noLink, it -> new Reply(200, new byte[PollResponse.MAX_BYTES + 1])),
                         expect(noLink, it -> new Reply(200, bytes("<html>Welcome</html>"))),
                         expect(noLink, it -> new Reply(302, bytes("Moved"))),
                         expect(

@@ -22,7 +22,7 @@ import io.gossipdiscovery.bridge.internal.LinkNode;
 import io.gossipdiscovery.bridge.internal.link.InstanceGroups;
 import io.gossipdiscovery.bridge.internal.link.LinkCipher;
 import io.gossipdiscovery.bridge.internal.link.LinkKeys;
-import io.gossipdiscovery.bridge.internal.link.Poll;
+import io.gossipdiscovery.bridge.internal.link.PollRequest;
 import io.gossipdiscovery.bridge.internal.readiness.ReadinessTracker;
 import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.shared.node.NodeAccess;
@@ -309,8 +309,8 @@ class LinksTest {
         List<Integer> statuses = new ArrayList<>();
 
         for (InstanceGroups has : List.of(imported, InstanceGroups.EMPTY)) {
-            Poll poll =
-                    new Poll(
+            PollRequest poll =
+                    new PollRequest(
                             "eu",
                             "us",
                             statuses.size(),

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.cli.internal;
 
-import io.gossipdiscovery.internal.shared.Printable;
+import io.gossipdiscovery.internal.shared.TextSanitizer;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.ILoggerFactory;
@@ -121,7 +121,7 @@ public final class Log implements SLF4JServiceProvider {
             }
             String text = String.valueOf(MessageFormatter.basicArrayFormat(pattern, arguments));
             Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
-            System.err.println(now + " " + level + " gossip: " + Printable.escape(text));
+            System.err.println(now + " " + level + " gossip: " + TextSanitizer.escape(text));
             if (error != null) {
                 error.printStackTrace();
             }

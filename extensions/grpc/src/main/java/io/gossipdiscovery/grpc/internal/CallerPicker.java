@@ -127,10 +127,10 @@ final class CallerPicker extends SubchannelPicker {
     private void log(CallerEvent event) {
         switch (event.kind()) {
             case OUTLIER_FOUND ->
-                    log.info("Avoiding {} at {}: {}", service, event.target(), event.text());
+                    log.info("{} at {} is an outlier: {}", service, event.target(), event.text());
             case OUTLIER_CLEARED ->
                     log.info(
-                            "No longer avoiding {} at {}: {}",
+                            "{} at {} is no longer an outlier: {}",
                             service,
                             event.target(),
                             event.text());

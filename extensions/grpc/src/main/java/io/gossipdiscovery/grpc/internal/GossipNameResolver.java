@@ -44,7 +44,7 @@ final class GossipNameResolver extends NameResolver {
     private Subscription changes = () -> {};
     private Subscription retry = () -> {};
     private @Nullable GossipDiscovery watched;
-    private @Nullable Addresses last;
+    private @Nullable ResolvedInstances last;
     private boolean isLookingUp;
     private boolean isOutdated;
 
@@ -85,7 +85,7 @@ final class GossipNameResolver extends NameResolver {
             isLookingUp = true;
             executor.execute(
                     () -> {
-                        Addresses found = lookUp();
+                        ResolvedInstances found = lookUp();
                         context.execute(() -> lookedUp(found));
                     });
         }
@@ -99,15 +99,15 @@ final class GossipNameResolver extends NameResolver {
         retry.close();
     }
 
-    private Addresses lookUp() {
+    private ResolvedInstances lookUp() {
         try {
-            return Addresses.of(source.route(service));
+            return ResolvedInstances.of(source.route(service));
         } catch (Throwable e) { // a filter may throw anything
-            return Addresses.none("The lookup failed: " + e, false);
+            return ResolvedInstances.none("The lookup failed: " + e, false);
         }
     }
 
-    private void lookedUp(Addresses found) {
+    private void lookedUp(ResolvedInstances found) {
         isLookingUp = false;
         if (listener == null) {
             return;
@@ -141,9 +141,9 @@ final class GossipNameResolver extends NameResolver {
         }
     }
 
-    private void publish(Listener2 listener, Addresses found) {
+    private void publish(Listener2 listener, ResolvedInstances found) {
         if (!found.groups().isEmpty()) {
-            Attributes attributes = Attributes.newBuilder().set(Addresses.KEY, found).build();
+            Attributes attributes = Attributes.newBuilder().set(ResolvedInstances.KEY, found).build();
             listener.onResult(result(found.groups()).setAttributes(attributes).build());
             return;
         }

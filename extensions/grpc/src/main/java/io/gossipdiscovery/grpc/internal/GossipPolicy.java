@@ -63,9 +63,9 @@ final class GossipPolicy extends LoadBalancer {
 
     @Override
     public Status acceptResolvedAddresses(ResolvedAddresses resolved) {
-        Addresses found = resolved.getAttributes().get(Addresses.KEY);
-        Addresses latest =
-                found == null ? Addresses.ofOtherResolver(resolved.getAddresses()) : found;
+        ResolvedInstances found = resolved.getAttributes().get(ResolvedInstances.KEY);
+        ResolvedInstances latest =
+                found == null ? ResolvedInstances.ofOtherResolver(resolved.getAddresses()) : found;
         Map<EquivalentAddressGroup, Server> before = new HashMap<>(servers);
         servers = new HashMap<>();
         candidates = new ArrayList<>();

@@ -36,7 +36,7 @@ public final class GossipGrpcServerAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
-    static ServerPhase gossipGrpcServerPhase() {
-        return new ServerPhase();
+    static ServerPhasePostProcessor gossipGrpcServerPhase() {
+        return new ServerPhasePostProcessor();
     }
 }

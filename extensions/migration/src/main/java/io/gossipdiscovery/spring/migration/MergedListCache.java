@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.migration;
 
-import io.gossipdiscovery.internal.shared.Printable;
+import io.gossipdiscovery.internal.shared.TextSanitizer;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
 import io.gossipdiscovery.spring.spi.Candidates;
@@ -108,7 +108,7 @@ final class MergedListCache {
         if (!isFailing.getAndSet(true)) {
             log.warn(
                     "The other registry does not answer. Callers still find the instances that gossip knows: {}",
-                    Printable.of(failure));
+                    TextSanitizer.of(failure));
         }
         long now = System.nanoTime();
         Answer last = kept.get(service);

@@ -21,13 +21,13 @@ import java.util.function.Supplier;
  * Spring Cloud's composite client would return only the first list that is not empty.
  */
 final class MergingDiscoveryClient extends CompositeDiscoveryClient {
-    private final CompositeMembers<DiscoveryClient> clients;
+    private final CompositeClientDelegates<DiscoveryClient> clients;
     private final GossipRegistryMerger merger;
     private final MergedListCache lists;
 
     private MergingDiscoveryClient(
             List<DiscoveryClient> all,
-            CompositeMembers<DiscoveryClient> clients,
+            CompositeClientDelegates<DiscoveryClient> clients,
             GossipRegistryMerger merger) {
         super(new ArrayList<>(all));
         this.clients = clients;
@@ -38,7 +38,7 @@ final class MergingDiscoveryClient extends CompositeDiscoveryClient {
     /** If the composite has gossip and another registry, makes a merging client its only member. */
     static void install(CompositeDiscoveryClient composite, Supplier<GossipRegistryMerger> merger) {
         List<DiscoveryClient> all = composite.getDiscoveryClients();
-        CompositeMembers.of(all, GossipDiscoveryClient.class, SimpleDiscoveryClient.class)
+        CompositeClientDelegates.of(all, GossipDiscoveryClient.class, SimpleDiscoveryClient.class)
                 .map(members -> new MergingDiscoveryClient(all, members, merger.get()))
                 .ifPresent(
                         merging -> {

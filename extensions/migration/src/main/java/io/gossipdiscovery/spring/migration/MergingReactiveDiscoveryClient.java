@@ -24,13 +24,13 @@ import java.util.function.Supplier;
  * {@link MergingDiscoveryClient}.
  */
 final class MergingReactiveDiscoveryClient extends ReactiveCompositeDiscoveryClient {
-    private final CompositeMembers<ReactiveDiscoveryClient> clients;
+    private final CompositeClientDelegates<ReactiveDiscoveryClient> clients;
     private final GossipRegistryMerger merger;
     private final MergedListCache lists;
 
     private MergingReactiveDiscoveryClient(
             List<ReactiveDiscoveryClient> all,
-            CompositeMembers<ReactiveDiscoveryClient> clients,
+            CompositeClientDelegates<ReactiveDiscoveryClient> clients,
             GossipRegistryMerger merger) {
         super(new ArrayList<>(all));
         this.clients = clients;
@@ -42,7 +42,7 @@ final class MergingReactiveDiscoveryClient extends ReactiveCompositeDiscoveryCli
     static void install(
             ReactiveCompositeDiscoveryClient composite, Supplier<GossipRegistryMerger> merger) {
         List<ReactiveDiscoveryClient> all = composite.getDiscoveryClients();
-        CompositeMembers.of(
+        CompositeClientDelegates.of(
                         all,
                         GossipReactiveDiscoveryClient.class,
                         SimpleReactiveDiscoveryClient.class)

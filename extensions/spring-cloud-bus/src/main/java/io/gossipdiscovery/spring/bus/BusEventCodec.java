@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.bus;
 
-import io.gossipdiscovery.internal.shared.Printable;
+import io.gossipdiscovery.internal.shared.TextSanitizer;
 import io.gossipdiscovery.spring.internal.events.EventJson;
 
 import org.jspecify.annotations.Nullable;
@@ -87,7 +87,7 @@ final class BusEventCodec {
             event = json.readValue(payload, RemoteApplicationEvent.class);
         } catch (InvalidTypeIdException e) {
             return new UnknownRemoteApplicationEvent(
-                    new Object(), Printable.of(e.getTypeId()), payload);
+                    new Object(), TextSanitizer.of(e.getTypeId()), payload);
         } catch (Exception e) {
             return drop("does not fit the class of its type in this application");
         }
@@ -121,7 +121,7 @@ final class BusEventCodec {
     }
 
     private static boolean isPrintable(@Nullable Object field) {
-        return !(field instanceof String text) || Printable.isPrintable(text);
+        return !(field instanceof String text) || TextSanitizer.isPrintable(text);
     }
 
     private @Nullable RemoteApplicationEvent drop(String reason) {

@@ -35,15 +35,15 @@ record GossipTestContextCustomizer(ClusterSpec spec) implements ContextCustomize
                 new RootBeanDefinition(MemoryNetwork.class, () -> network));
         add(
                 registry,
-                OtherNodes.class,
+                TestClusterLifecycle.class,
                 new RootBeanDefinition(
-                        OtherNodes.class, () -> new OtherNodes(spec, network, context)));
+                        TestClusterLifecycle.class, () -> new TestClusterLifecycle(spec, network, context)));
         add(
                 registry,
                 GossipTestCluster.class,
                 new RootBeanDefinition(
                         GossipTestCluster.class,
-                        () -> context.getBean(OtherNodes.class).cluster()));
+                        () -> context.getBean(TestClusterLifecycle.class).cluster()));
     }
 
     private static void add(

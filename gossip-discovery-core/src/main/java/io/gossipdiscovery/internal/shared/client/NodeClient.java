@@ -7,7 +7,7 @@ import io.gossipdiscovery.internal.encryption.KeyRing;
 import io.gossipdiscovery.internal.encryption.KeySource;
 import io.gossipdiscovery.internal.encryption.PacketCipher;
 import io.gossipdiscovery.internal.seeds.Seeds;
-import io.gossipdiscovery.internal.shared.Printable;
+import io.gossipdiscovery.internal.shared.TextSanitizer;
 import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.shared.diagnostics.EndedInstance;
 import io.gossipdiscovery.internal.shared.diagnostics.MemberDetails;
@@ -320,7 +320,7 @@ public final class NodeClient {
     }
 
     private static IOException unexpected(Packet packet) {
-        return new IOException("unexpected answer: " + Printable.of(packet.message()));
+        return new IOException("unexpected answer: " + TextSanitizer.of(packet.message()));
     }
 
     private List<Member> members(List<Rumor> rumors, Address here) {

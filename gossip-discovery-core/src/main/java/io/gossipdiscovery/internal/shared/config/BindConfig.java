@@ -19,9 +19,9 @@ public record BindConfig(
         if (address == null || address.isBlank()) {
             throw new IllegalArgumentException("bind.address must not be empty");
         }
-        Settings.checkBetween("bind.port", firstPort, 0, 65535);
-        Settings.checkBetween("the last bind.port", lastPort, firstPort, 65535);
-        Settings.checkBetween("advertise.port", advertisedPort, 0, 65535);
+        SettingChecks.checkBetween("bind.port", firstPort, 0, 65535);
+        SettingChecks.checkBetween("the last bind.port", lastPort, firstPort, 65535);
+        SettingChecks.checkBetween("advertise.port", advertisedPort, 0, 65535);
         Objects.requireNonNull(advertisedAddress, "advertise.address");
     }
 
@@ -70,7 +70,7 @@ public record BindConfig(
 
     /** Returns the values by the names of their settings. */
     SortedMap<String, String> toMap() {
-        return Settings.toMap(
+        return SettingChecks.toMap(
                 "bind",
                 Map.of(
                         "address",

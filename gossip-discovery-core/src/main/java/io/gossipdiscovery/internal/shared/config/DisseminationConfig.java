@@ -23,15 +23,15 @@ public record DisseminationConfig(
         int bytesPerSecond) {
 
     public DisseminationConfig {
-        Settings.checkBetween("dissemination.fan-out", fanOut, 1, 16);
-        Settings.checkBetween(
+        SettingChecks.checkBetween("dissemination.fan-out", fanOut, 1, 16);
+        SettingChecks.checkBetween(
                 "dissemination.eager-delay", eagerDelay, Duration.ZERO, Duration.ofSeconds(1));
-        Settings.checkBetween(
+        SettingChecks.checkBetween(
                 "dissemination.interval", interval, Duration.ofMillis(10), Duration.ofSeconds(10));
-        Settings.checkBetween("dissemination.extra-copies", extraCopies, 1, 20);
-        Settings.checkBetween("dissemination.packet-bytes", packetBytes, 512, 1400);
+        SettingChecks.checkBetween("dissemination.extra-copies", extraCopies, 1, 20);
+        SettingChecks.checkBetween("dissemination.packet-bytes", packetBytes, 512, 1400);
         Objects.requireNonNull(mode, "dissemination.mode");
-        Settings.checkBetween(
+        SettingChecks.checkBetween(
                 "dissemination.bytes-per-second", bytesPerSecond, 16 * 1024, Integer.MAX_VALUE);
     }
 
@@ -95,7 +95,7 @@ public record DisseminationConfig(
 
     /** Returns the values by the names of their settings. */
     SortedMap<String, String> toMap() {
-        return Settings.toMap(
+        return SettingChecks.toMap(
                 "dissemination",
                 Map.of(
                         "fan-out",

@@ -19,14 +19,14 @@ public record ProbeConfig(
         int lifelines) {
 
     public ProbeConfig {
-        Settings.checkBetween(
+        SettingChecks.checkBetween(
                 "probe.interval", interval, Duration.ofMillis(100), Duration.ofMinutes(1));
-        Settings.checkBetween(
+        SettingChecks.checkBetween(
                 "probe.timeout", timeout, Duration.ofMillis(10), Duration.ofSeconds(30));
-        Settings.checkBetween("probe.attempts", attempts, 2, 10);
-        Settings.checkBetween("probe.helpers", helpers, 0, 16);
-        Settings.checkBetween("probe.health-ceiling", healthCeiling, 1, 32);
-        Settings.checkBetween("probe.lifelines", lifelines, 0, 16);
+        SettingChecks.checkBetween("probe.attempts", attempts, 2, 10);
+        SettingChecks.checkBetween("probe.helpers", helpers, 0, 16);
+        SettingChecks.checkBetween("probe.health-ceiling", healthCeiling, 1, 32);
+        SettingChecks.checkBetween("probe.lifelines", lifelines, 0, 16);
     }
 
     /** Sets the time between two probes by a node. 100 ms to 1 min. Default 1 s. */
@@ -91,7 +91,7 @@ public record ProbeConfig(
 
     /** Returns the values by the names of their settings. */
     SortedMap<String, String> toMap() {
-        return Settings.toMap(
+        return SettingChecks.toMap(
                 "probe",
                 Map.of(
                         "interval",

@@ -61,7 +61,7 @@ public record SecurityConfig(SecurityMode mode, List<String> keys, String keyFil
 
     /** Returns the values by the names of their settings. */
     SortedMap<String, String> toMap() {
-        return Settings.toMap("security", Map.of("mode", mode, "has-key", hasKey()));
+        return SettingChecks.toMap("security", Map.of("mode", mode, "has-key", hasKey()));
     }
 
     @Override

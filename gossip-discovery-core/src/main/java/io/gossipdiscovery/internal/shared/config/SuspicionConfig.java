@@ -19,21 +19,21 @@ public record SuspicionConfig(
         int flapLimit) {
 
     public SuspicionConfig {
-        Settings.checkBetween(
+        SettingChecks.checkBetween(
                 "suspicion.minimum", minimum, Duration.ofMillis(100), Duration.ofMinutes(5));
-        Settings.checkBetween("suspicion.maximum-factor", maximumFactor, 1, 20);
-        Settings.checkBetween("suspicion.confirmations", confirmations, 0, 16);
-        Settings.checkBetween(
+        SettingChecks.checkBetween("suspicion.maximum-factor", maximumFactor, 1, 20);
+        SettingChecks.checkBetween("suspicion.confirmations", confirmations, 0, 16);
+        SettingChecks.checkBetween(
                 "suspicion.frozen-timeout",
                 frozenTimeout,
                 Duration.ofMillis(100),
                 Duration.ofHours(1));
-        Settings.checkBetween(
+        SettingChecks.checkBetween(
                 "suspicion.isolation-timeout",
                 isolationTimeout,
                 Duration.ofSeconds(1),
                 Duration.ofDays(1));
-        Settings.checkBetween("suspicion.flap-limit", flapLimit, 0, 100);
+        SettingChecks.checkBetween("suspicion.flap-limit", flapLimit, 0, 100);
     }
 
     /**
@@ -91,13 +91,13 @@ public record SuspicionConfig(
 
     /** Checks the settings that depend on each other. Until then, they may change in any order. */
     void checkTogether() {
-        Settings.checkBetween(
+        SettingChecks.checkBetween(
                 "suspicion.frozen-timeout", frozenTimeout, minimum, Duration.ofHours(1));
     }
 
     /** Returns the values by the names of their settings. */
     SortedMap<String, String> toMap() {
-        return Settings.toMap(
+        return SettingChecks.toMap(
                 "suspicion",
                 Map.of(
                         "minimum",

@@ -19,17 +19,17 @@ public record SyncConfig(
         Duration forgetAfter) {
 
     public SyncConfig {
-        Settings.checkBetween("sync.quiet", quiet, Duration.ofMillis(10), Duration.ofMinutes(1));
-        Settings.checkBetween(
+        SettingChecks.checkBetween("sync.quiet", quiet, Duration.ofMillis(10), Duration.ofMinutes(1));
+        SettingChecks.checkBetween(
                 "sync.interval", interval, Duration.ofMillis(50), Duration.ofMinutes(10));
-        Settings.checkBetween(
+        SettingChecks.checkBetween(
                 "sync.join-interval", joinInterval, Duration.ofMillis(100), Duration.ofMinutes(10));
-        Settings.checkBetween(
+        SettingChecks.checkBetween(
                 "sync.rejoin-interval",
                 rejoinInterval,
                 Duration.ofMillis(100),
                 Duration.ofMinutes(10));
-        Settings.checkBetween(
+        SettingChecks.checkBetween(
                 "sync.forget-after", forgetAfter, Duration.ofSeconds(10), Duration.ofDays(7));
     }
 
@@ -70,7 +70,7 @@ public record SyncConfig(
 
     /** Returns the values by the names of their settings. */
     SortedMap<String, String> toMap() {
-        return Settings.toMap(
+        return SettingChecks.toMap(
                 "sync",
                 Map.of(
                         "quiet",

@@ -5,7 +5,7 @@ import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.diagnostics.Diagnostics;
 import io.gossipdiscovery.diagnostics.Problem;
-import io.gossipdiscovery.internal.shared.Printable;
+import io.gossipdiscovery.internal.shared.TextSanitizer;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeProblem;
@@ -155,7 +155,7 @@ public final class ProblemTracker {
     }
 
     private Problem failingCalls(Catalog catalog, String service) {
-        String name = Printable.of(service); // a gateway may take the name from a request
+        String name = TextSanitizer.of(service); // a gateway may take the name from a request
         return new Problem(
                 ProblemKind.CALLS_FAIL,
                 name,

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.internal.shared.node;
 
 import io.gossipdiscovery.internal.common.Limits;
-import io.gossipdiscovery.internal.swim.membership.HostRule;
+import io.gossipdiscovery.internal.swim.membership.InstanceHostValidator;
 import io.gossipdiscovery.internal.swim.message.InstanceCodec;
 import io.gossipdiscovery.internal.swim.message.MetadataCodec;
 import io.gossipdiscovery.model.Address;
@@ -63,12 +63,12 @@ public final class Instances {
      * @param node the address of that node
      */
     public static Optional<String> hostProblem(Instance instance, Address node) {
-        return HostRule.at(node).problem(instance);
+        return InstanceHostValidator.at(node).problem(instance);
     }
 
     /** Returns whether the node at an address would accept a text as the host of an instance. */
     public static boolean isAllowedHost(String host, Address node) {
-        return HostRule.at(node).allows(host);
+        return InstanceHostValidator.at(node).allows(host);
     }
 
     /**
@@ -76,6 +76,6 @@ public final class Instances {
      * #isAllowedHost allowed} host.
      */
     public static boolean isAllowedUrl(String url, Address node) {
-        return HostRule.at(node).allowsUrl(url);
+        return InstanceHostValidator.at(node).allowsUrl(url);
     }
 }

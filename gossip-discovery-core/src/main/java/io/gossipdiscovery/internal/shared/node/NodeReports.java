@@ -2,8 +2,8 @@ package io.gossipdiscovery.internal.shared.node;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.internal.catalog.MemberCatalog;
-import io.gossipdiscovery.internal.history.SettingsLines;
-import io.gossipdiscovery.internal.history.StepText;
+import io.gossipdiscovery.internal.history.SettingsReportFormat;
+import io.gossipdiscovery.internal.history.HistoryFormatter;
 import io.gossipdiscovery.internal.metrics.Counters;
 import io.gossipdiscovery.internal.shared.diagnostics.SettingsComparison;
 import io.gossipdiscovery.model.Instance;
@@ -36,17 +36,17 @@ public final class NodeReports {
      */
     public static SettingsComparison compareSettings(
             Map<String, List<String>> answers, List<String> missing) {
-        return SettingsLines.compare(answers, missing);
+        return SettingsReportFormat.compare(answers, missing);
     }
 
     /** Returns the line in which a node states that a caller could not connect to its instance. */
     public static String unreachableLine(Instance instance) {
-        return SettingsLines.unreachable(instance);
+        return SettingsReportFormat.unreachable(instance);
     }
 
     /** Returns whether a line of a member's history says that another process has replaced it. */
     public static boolean isRestart(String historyLine) {
-        return historyLine.endsWith(StepText.RESTARTED);
+        return historyLine.endsWith(HistoryFormatter.RESTARTED);
     }
 
     /**

@@ -17,14 +17,14 @@ public final class ApplicationMessages {
     private final MemberList members;
     private final Publisher publisher;
     private final EventReceiver receiver;
-    private final Questions questions;
+    private final QuestionExchange questions;
 
     public ApplicationMessages(SwimContext context, MemberList members, PacketSender sender) {
         this.context = context;
         this.members = members;
         this.publisher = new Publisher(context, members, sender);
         this.receiver = new EventReceiver(context, members, sender, publisher);
-        this.questions = new Questions(context, members, sender);
+        this.questions = new QuestionExchange(context, members, sender);
     }
 
     public void publish(String name, byte[] payload) {
@@ -37,7 +37,7 @@ public final class ApplicationMessages {
         return publisher;
     }
 
-    public Questions questions() {
+    public QuestionExchange questions() {
         return questions;
     }
 

@@ -28,7 +28,7 @@ public final class Publisher {
      * Maximum {@link #backlogBytes}. At the limit, the caller must refuse new events. It is less
      * than the memory for events, so that no event is dropped while a member is still fetching it.
      */
-    public static final int MAX_BACKLOG_BYTES = OwnEvents.MAX_BYTES * 3 / 4;
+    public static final int MAX_BACKLOG_BYTES = PublishedEventBuffer.MAX_BYTES * 3 / 4;
 
     /**
      * If a member confirms nothing in this many polls (about 5 s), it no longer counts for the
@@ -64,7 +64,7 @@ public final class Publisher {
     private final SwimContext context;
     private final MemberList members;
     private final PacketSender sender;
-    private final OwnEvents events = new OwnEvents();
+    private final PublishedEventBuffer events = new PublishedEventBuffer();
     private final Map<NodeId, Receiver> receivers = new LinkedHashMap<>();
     private final TokenBucket byteLimit;
     private final Timer round = new Timer();
@@ -105,7 +105,7 @@ public final class Publisher {
 
     /** Returns the bytes that an event adds to the backlog. Thread-safe. */
     public static int backlogBytesOf(String name, byte[] payload) {
-        return OwnEvents.memory(new Message.Published(name, payload));
+        return PublishedEventBuffer.memory(new Message.Published(name, payload));
     }
 
     /**

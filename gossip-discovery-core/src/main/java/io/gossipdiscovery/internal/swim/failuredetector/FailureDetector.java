@@ -53,7 +53,7 @@ public final class FailureDetector {
     private final MemberList members;
     private final PacketSender sender;
     private final LocalHealth localHealth;
-    private final Isolation isolation;
+    private final IsolationDetector isolation;
     private final Prober prober;
     private final ProbeOrder probeOrder;
     private final Lifelines lifelines;
@@ -66,7 +66,7 @@ public final class FailureDetector {
         this.members = membership.members();
         this.sender = sender;
         localHealth = new LocalHealth(context);
-        isolation = new Isolation(context, members);
+        isolation = new IsolationDetector(context, members);
         prober = new Prober(context, membership, sender, localHealth, isolation);
         probeOrder = new ProbeOrder(members, context.random());
         lifelines = new Lifelines(context, members, sender, prober);

@@ -6,7 +6,7 @@ import io.gossipdiscovery.internal.swim.gossip.RoundTrips;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Packet;
-import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.model.NodeId;
@@ -42,7 +42,7 @@ final class IndirectProbes {
                 members.getLive(packet.sender()) != null
                         && members.get(asked.target().address()) != null;
         if (!isKnown || requests.size() >= CAPACITY) {
-            Rejection reason = isKnown ? Rejection.CAPACITY : Rejection.UNKNOWN_MEMBER;
+            DropReason reason = isKnown ? DropReason.CAPACITY : DropReason.UNKNOWN_MEMBER;
             context.reject(packet.from(), reason);
             return;
         }

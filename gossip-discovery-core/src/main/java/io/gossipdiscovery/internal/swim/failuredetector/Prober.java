@@ -61,7 +61,7 @@ final class Prober {
     private final MemberList members;
     private final PacketSender sender;
     private final LocalHealth localHealth;
-    private final Isolation isolation;
+    private final IsolationDetector isolation;
     private final Map<Long, Probe> bySequence = new HashMap<>();
     private final Map<NodeId, Probe> byTarget = new HashMap<>();
 
@@ -76,7 +76,7 @@ final class Prober {
             Membership membership,
             PacketSender sender,
             LocalHealth localHealth,
-            Isolation isolation) {
+            IsolationDetector isolation) {
         this.context = context;
         this.config = context.config().probe();
         this.membership = membership;

@@ -3,7 +3,7 @@ package io.gossipdiscovery.internal.swim.gossip;
 import io.gossipdiscovery.config.DisseminationMode;
 import io.gossipdiscovery.internal.shared.config.DisseminationConfig;
 import io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence;
-import io.gossipdiscovery.internal.swim.membership.Join;
+import io.gossipdiscovery.internal.swim.membership.JoinProgress;
 import io.gossipdiscovery.internal.swim.membership.MemberChange;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.membership.MemberState;
@@ -75,7 +75,7 @@ public final class Gossiper {
         // Until this node has joined, news goes to a few members only, so that nodes that start
         // together do not
         // flood each other.
-        boolean hasJoined = members.join().state() == Join.State.JOINED;
+        boolean hasJoined = members.join().state() == JoinProgress.State.JOINED;
         if (members.join().isGrowing() && isArrival(change) && !(isSelf && hasJoined)) {
             return; // new members spread by sync, which sends far fewer copies than gossip
         }

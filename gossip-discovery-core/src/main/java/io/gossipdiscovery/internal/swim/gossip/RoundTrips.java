@@ -1,7 +1,7 @@
 package io.gossipdiscovery.internal.swim.gossip;
 
 import io.gossipdiscovery.internal.shared.LruMap;
-import io.gossipdiscovery.internal.swim.membership.Contact;
+import io.gossipdiscovery.internal.swim.membership.PeerObservations;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.membership.MemberState;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
@@ -93,7 +93,7 @@ public final class RoundTrips {
      */
     public long timeoutNanos(MemberState member, long minNanos) {
         long nanos = member.contact().roundTripNanos;
-        return nanos == Contact.NOT_MEASURED
+        return nanos == PeerObservations.NOT_MEASURED
                 ? typicalTimeoutNanos(minNanos)
                 : timeoutFor(Math.max(nanos, commonDelayNanos()), minNanos);
     }

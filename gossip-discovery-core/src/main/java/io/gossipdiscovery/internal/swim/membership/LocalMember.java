@@ -1,7 +1,7 @@
 package io.gossipdiscovery.internal.swim.membership;
 
 import io.gossipdiscovery.internal.swim.message.MetadataCodec;
-import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
@@ -55,7 +55,7 @@ public final class LocalMember {
     private final MemberList members;
     private final MemberState self;
     private final TokenBucket changeLimit;
-    private final Reachability reachability;
+    private final OwnAddressMonitor reachability;
     private long sentNanos = Timers.NEVER;
     private long generationChangedNanos = Timers.NEVER;
 
@@ -74,7 +74,7 @@ public final class LocalMember {
         this.context = context;
         this.members = members;
         this.self = members.self();
-        this.reachability = new Reachability(context);
+        this.reachability = new OwnAddressMonitor(context);
         this.changeLimit =
                 new TokenBucket(
                         context.timers(), CHANGES_PER_SECOND, CHANGE_BURST, URGENT_CHANGE_BURST);
@@ -88,7 +88,7 @@ public final class LocalMember {
         gossipMetadata();
     }
 
-    public Reachability reachability() {
+    public OwnAddressMonitor reachability() {
         return reachability;
     }
 
@@ -191,7 +191,7 @@ public final class LocalMember {
 
     /**
      * Refutes a rumor that this node is SUSPECT, DEAD or LEFT, unless nobody can reach it. After an
-     * {@link Absence}, the refutation waits until this node has caught up.
+     * {@link RejoinHandler}, the refutation waits until this node has caught up.
      */
     public void merge(Rumor.StatusRumor rumor) {
         if (rumor.about().generation() > self.id.generation()) {
@@ -305,7 +305,7 @@ public final class LocalMember {
             return;
         }
         if (!canBeExceeded(above)) {
-            context.reject(self.address(), Rejection.COUNTER_TOO_HIGH);
+            context.reject(self.address(), DropReason.COUNTER_TOO_HIGH);
             return;
         }
         generationChangedNanos = context.now();

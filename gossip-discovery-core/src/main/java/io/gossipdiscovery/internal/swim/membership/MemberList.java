@@ -29,8 +29,8 @@ public final class MemberList {
     public static final int CAPACITY = 20_000;
 
     private final RandomGenerator random;
-    private final Join join;
-    private final Absence absence;
+    private final JoinProgress join;
+    private final RejoinHandler absence;
     private final Map<Address, MemberState> byAddress = new LinkedHashMap<>();
     private final List<MemberState> live = new ArrayList<>(); // without this node
 
@@ -49,8 +49,8 @@ public final class MemberList {
     public MemberList(SwimContext context, NodeId self) {
         this.former = new FormerMembers(context);
         this.random = context.random();
-        this.join = new Join(context, this);
-        this.absence = new Absence(context, this);
+        this.join = new JoinProgress(context, this);
+        this.absence = new RejoinHandler(context, this);
         this.self = new MemberState(self, MemberStatus.ALIVE, 1);
     }
 
@@ -102,12 +102,12 @@ public final class MemberList {
     }
 
     /** How far this node has joined the cluster. */
-    public Join join() {
+    public JoinProgress join() {
         return join;
     }
 
     /** Handles the return of this node after it was out of touch with the cluster. */
-    public Absence absence() {
+    public RejoinHandler absence() {
         return absence;
     }
 

@@ -76,7 +76,7 @@ public final class MemberState {
      * What this node learned from exchanging packets with the member, such as when it last
      * answered. Null until needed, because a node rarely contacts most members of a large cluster.
      */
-    private @Nullable Contact contact;
+    private @Nullable PeerObservations contact;
 
     MemberState(NodeId id, MemberStatus status, long incarnation) {
         this.id = id;
@@ -120,9 +120,9 @@ public final class MemberState {
      * Returns when the member last answered or failed this node's probes, and whether TCP to it
      * works.
      */
-    public Contact contact() {
+    public PeerObservations contact() {
         if (contact == null) {
-            contact = new Contact();
+            contact = new PeerObservations();
         }
         return contact;
     }

@@ -2,7 +2,7 @@ package io.gossipdiscovery.internal.swim.membership;
 
 import io.gossipdiscovery.internal.shared.config.SyncConfig;
 import io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence;
-import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
@@ -33,7 +33,7 @@ public final class Membership {
     private final MemberList members;
     private final LocalMember localMember;
     private final MetadataLimit metadataLimit;
-    private final FailureMarks marks;
+    private final FlapDetector marks;
     private long lastChangeNanos;
 
     public Membership(SwimContext context, NodeId self) {
@@ -42,7 +42,7 @@ public final class Membership {
         this.members = new MemberList(context, self);
         this.localMember = new LocalMember(context, members);
         this.metadataLimit = new MetadataLimit(context, members);
-        this.marks = new FailureMarks(context, members);
+        this.marks = new FlapDetector(context, members);
     }
 
     public MemberList members() {
@@ -65,7 +65,7 @@ public final class Membership {
      */
     public void merge(Rumor.StatusRumor received, boolean mustGossip) {
         if (received.incarnation() > WireFormat.MAX_COUNTER) {
-            reject(received, Rejection.COUNTER_TOO_HIGH);
+            reject(received, DropReason.COUNTER_TOO_HIGH);
             return;
         }
         if (isAboutSelf(received)) {
@@ -128,7 +128,7 @@ public final class Membership {
 
     public void merge(Rumor.Metadata rumor, boolean mustGossip) {
         if (rumor.version() > WireFormat.MAX_COUNTER) {
-            reject(rumor, Rejection.COUNTER_TOO_HIGH);
+            reject(rumor, DropReason.COUNTER_TOO_HIGH);
             return;
         }
         if (isAboutSelf(rumor)) {
@@ -143,7 +143,7 @@ public final class Membership {
                 ReceivedMetadata.read(
                         rumor, known, members.self().address(), reason -> drop(rumor, reason));
         if (metadata == null) {
-            reject(rumor, Rejection.MALFORMED);
+            reject(rumor, DropReason.MALFORMED);
             return;
         }
         MemberState member = findOrAdd(rumor.about());
@@ -162,7 +162,7 @@ public final class Membership {
                         marks.afterMetadataChange(member);
                     });
         } else {
-            reject(rumor, Rejection.METADATA_LIMIT);
+            reject(rumor, DropReason.METADATA_LIMIT);
             metadataLimit.refuse(member, MetadataLimit.Refused.of(rumor, countedBytes));
         }
     }
@@ -251,7 +251,7 @@ public final class Membership {
             return; // the rumor has expired and must not circulate forever
         }
         if (members.isFull() && !forgetOneDead()) {
-            reject(rumor, Rejection.CAPACITY);
+            reject(rumor, DropReason.CAPACITY);
             return;
         }
         notifyIfDead(rumor);
@@ -368,11 +368,11 @@ public final class Membership {
     }
 
     private void drop(Rumor.Metadata rumor, String reason) {
-        reject(rumor, Rejection.INVALID_INSTANCE);
+        reject(rumor, DropReason.INVALID_INSTANCE);
         context.listeners().notify(l -> l.instanceDropped(rumor.about(), reason));
     }
 
-    private void reject(Rumor rumor, Rejection reason) {
+    private void reject(Rumor rumor, DropReason reason) {
         context.reject(rumor.about().address(), reason);
     }
 }

@@ -54,7 +54,7 @@ public final class ReceivedMetadata {
         if (all == null) {
             return null;
         }
-        HostRule rule = new HostRule(rumor.about().address(), here);
+        InstanceHostValidator rule = new InstanceHostValidator(rumor.about().address(), here);
         Map<Instance.Key, Instance> kept = new LinkedHashMap<>();
         for (Instance instance : all.instances()) {
             Optional<String> problem = rule.problem(instance);

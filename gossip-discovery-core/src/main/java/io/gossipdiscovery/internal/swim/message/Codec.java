@@ -154,7 +154,7 @@ final class Codec {
                 return read;
             }
         }
-        throw new InvalidPacketException(Rejection.MALFORMED);
+        throw new InvalidPacketException(DropReason.MALFORMED);
     }
 
     static void writeVarint(ByteBuffer out, long value) {
@@ -168,7 +168,7 @@ final class Codec {
 
     private long varint(long value, long maximum) {
         long copy = varint(value);
-        check(copy <= maximum, Rejection.MALFORMED);
+        check(copy <= maximum, DropReason.MALFORMED);
         return copy;
     }
 
@@ -228,7 +228,7 @@ final class Codec {
         boolean isValid =
                 text.indexOf('\uFFFD') < 0
                         || Arrays.equals(copy, text.getBytes(StandardCharsets.UTF_8));
-        check(isValid, Rejection.MALFORMED);
+        check(isValid, DropReason.MALFORMED);
         return text;
     }
 
@@ -272,14 +272,14 @@ final class Codec {
         byte family = int8(value.isV4() ? WireFormat.FAMILY_V4 : WireFormat.FAMILY_V6);
         check(
                 family == WireFormat.FAMILY_V4 || family == WireFormat.FAMILY_V6,
-                Rejection.MALFORMED);
+                DropReason.MALFORMED);
         boolean isV4 = family == WireFormat.FAMILY_V4;
         long high = isV4 ? 0 : int64(value.high());
         long low = isV4 ? int32((int) value.low()) : int64(value.low());
         int port = port(value.port());
-        check(port != 0, Rejection.MALFORMED);
+        check(port != 0, DropReason.MALFORMED);
         Address copy = isV4 ? Address.v4((int) low, port) : new Address(high, low, port);
-        check(!copy.isWildcard(), Rejection.MALFORMED);
+        check(!copy.isWildcard(), DropReason.MALFORMED);
         return copy;
     }
 
@@ -328,7 +328,7 @@ final class Codec {
         return group(codec -> fields.apply(isReading ? kinds.get(kind - 1) : value, codec));
     }
 
-    static void check(boolean isValid, Rejection reason) {
+    static void check(boolean isValid, DropReason reason) {
         if (!isValid) {
             throw new InvalidPacketException(reason);
         }
@@ -353,7 +353,7 @@ final class Codec {
 
     private ByteBuffer need(int bytes) {
         if (buffer.remaining() < bytes) {
-            throw new InvalidPacketException(Rejection.TRUNCATED);
+            throw new InvalidPacketException(DropReason.TRUNCATED);
         }
         return buffer;
     }

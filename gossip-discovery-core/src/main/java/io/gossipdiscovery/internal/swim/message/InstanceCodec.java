@@ -41,7 +41,7 @@ public final class InstanceCodec {
         Codec in = Codec.reader(ByteBuffer.wrap(bytes));
         try {
             for (int count = 0; in.hasRemaining(); count++) {
-                Codec.check(count < max, Rejection.MALFORMED);
+                Codec.check(count < max, DropReason.MALFORMED);
                 Codec group = in.nextGroup();
                 Codec.readOrDrop(() -> instances.add(read(group)), dropped);
             }

@@ -7,14 +7,14 @@ package io.gossipdiscovery.internal.swim.message;
 public final class InvalidPacketException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    private final transient Rejection reason;
+    private final transient DropReason reason;
 
-    public InvalidPacketException(Rejection reason) {
+    public InvalidPacketException(DropReason reason) {
         super(reason.name(), null, false, false);
         this.reason = reason;
     }
 
-    public Rejection reason() {
+    public DropReason reason() {
         return reason;
     }
 }

@@ -222,7 +222,7 @@ public final class MetadataCodec {
 
     private static Instance readOwn(ByteBuffer group) {
         Instance instance = InstanceCodec.read(Codec.reader(group));
-        Codec.check(instance.remote().isEmpty(), Rejection.MALFORMED);
+        Codec.check(instance.remote().isEmpty(), DropReason.MALFORMED);
         return instance;
     }
 
@@ -275,11 +275,11 @@ public final class MetadataCodec {
             WireVersions.CURRENT.readOrWrite(in);
             labels = in.texts(new TreeMap<>());
             for (long left = in.varint(0); left > 0; left--) {
-                Codec.check(left <= Limits.INSTANCES, Rejection.MALFORMED);
+                Codec.check(left <= Limits.INSTANCES, DropReason.MALFORMED);
                 own.add(in.nextGroup().remaining());
             }
             head = ByteBuffer.wrap(content, 0, content.length - in.remaining().remaining());
-            Codec.check(head.remaining() <= Limits.OWN_BYTES, Rejection.MALFORMED);
+            Codec.check(head.remaining() <= Limits.OWN_BYTES, DropReason.MALFORMED);
             int links = 0;
             int problems = 0;
             for (long left = in.hasRemaining() ? in.varint(0) : 0; left > 0; left--) {
@@ -293,7 +293,7 @@ public final class MetadataCodec {
                                 && links <= Limits.LINKS
                                 && problems <= Limits.PROBLEMS
                                 && records.size() - links - problems <= 2 * Limits.HELD_INSTANCES,
-                        Rejection.MALFORMED);
+                        DropReason.MALFORMED);
             }
             tail = in.remaining();
         }
@@ -313,7 +313,7 @@ public final class MetadataCodec {
                 case RecordKey.HELD_INSTANCE -> InstanceCodec.readKey(in.nextGroup());
                 case RecordKey.LINK -> RecordKey.ofLink(in.text("", Limits.NAME_BYTES));
                 case RecordKey.PROBLEM -> RecordKey.ofProblem(in.text("", Limits.NAME_BYTES));
-                default -> throw new InvalidPacketException(Rejection.MALFORMED);
+                default -> throw new InvalidPacketException(DropReason.MALFORMED);
             };
         }
 

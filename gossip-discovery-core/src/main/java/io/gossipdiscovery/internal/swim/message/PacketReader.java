@@ -36,9 +36,9 @@ public final class PacketReader {
     public Packet read(TransportKind transport, Address from, ByteBuffer bytes) {
         ByteBuffer packet = bytes.slice();
         Codec in = Codec.reader(packet);
-        Codec.check(in.int16(0) == WireFormat.MAGIC, Rejection.FOREIGN);
-        Codec.check(in.int32(0) == Codec.checksum(packet), Rejection.CORRUPT);
-        Codec.check(in.int64(0) == clusterTag, Rejection.CLUSTER);
+        Codec.check(in.int16(0) == WireFormat.MAGIC, DropReason.FOREIGN);
+        Codec.check(in.int32(0) == Codec.checksum(packet), DropReason.CORRUPT);
+        Codec.check(in.int64(0) == clusterTag, DropReason.CLUSTER);
         try {
             Packet.Header header = Packet.Header.ANY.readOrWrite(in);
             Message unknown = new Message.Unknown();
@@ -48,7 +48,7 @@ public final class PacketReader {
             Message message = MessageCodec.readOrWrite(in, unknown);
             return new Packet(transport, from, header, message, readRumors(in));
         } catch (IllegalArgumentException e) { // a constructor does not accept the values
-            throw new InvalidPacketException(Rejection.MALFORMED);
+            throw new InvalidPacketException(DropReason.MALFORMED);
         }
     }
 

@@ -39,7 +39,7 @@ public record WireVersions(int lowest, int highest) {
 
     WireVersions readOrWrite(Codec codec) {
         WireVersions copy = new WireVersions(codec.int8(lowest) & 0xff, codec.int8(highest) & 0xff);
-        Codec.check(NONE < copy.lowest && copy.lowest <= copy.highest, Rejection.MALFORMED);
+        Codec.check(NONE < copy.lowest && copy.lowest <= copy.highest, DropReason.MALFORMED);
         return copy;
     }
 

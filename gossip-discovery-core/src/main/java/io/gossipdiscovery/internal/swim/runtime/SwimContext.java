@@ -1,7 +1,7 @@
 package io.gossipdiscovery.internal.swim.runtime;
 
 import io.gossipdiscovery.internal.shared.config.NodeConfig;
-import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.WireVersions;
 import io.gossipdiscovery.model.Address;
 
@@ -30,7 +30,7 @@ public record SwimContext(
     }
 
     /** Tells the listeners that a packet or a rumor was dropped. */
-    public void reject(Address from, Rejection reason) {
+    public void reject(Address from, DropReason reason) {
         listeners.notify(l -> l.packetRejected(from, reason));
     }
 

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.internal.swim.runtime;
 
 import io.gossipdiscovery.internal.swim.message.Message;
-import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.WireVersions;
 import io.gossipdiscovery.messaging.EventsLost;
@@ -74,7 +74,7 @@ public interface SwimListener {
     default void rejoinChanged(boolean isRejoining) {}
 
     /** A received packet was dropped, by the protocol or by the transport. */
-    default void packetRejected(Address from, Rejection reason) {}
+    default void packetRejected(Address from, DropReason reason) {}
 
     /**
      * A packet came from a node that has no wire version in common with this one. Called for each

@@ -3,7 +3,7 @@ package io.gossipdiscovery.internal.swim.sync;
 import io.gossipdiscovery.internal.shared.config.SyncConfig;
 import io.gossipdiscovery.internal.swim.gossip.Gossiper;
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
-import io.gossipdiscovery.internal.swim.membership.Join;
+import io.gossipdiscovery.internal.swim.membership.JoinProgress;
 import io.gossipdiscovery.internal.swim.membership.MemberChange;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.membership.MemberState;
@@ -44,9 +44,9 @@ public final class Sync {
     private final MemberList members;
     private final PacketSender sender;
     private final Gossiper gossiper;
-    private final Join join;
+    private final JoinProgress join;
     private final SyncResponder responder;
-    private final CatchUp catchUp;
+    private final MemberListCatchUp catchUp;
     private final MetadataFetcher metadataFetcher;
 
     /** The latest sync that this node started. */
@@ -72,7 +72,7 @@ public final class Sync {
         this.sender = sender;
         this.gossiper = gossiper;
         this.join = members.join();
-        this.catchUp = new CatchUp(context, members, sender, joiner);
+        this.catchUp = new MemberListCatchUp(context, members, sender, joiner);
         this.responder = new SyncResponder(context, members, sender);
         this.metadataFetcher = new MetadataFetcher(context, membership, sender);
     }

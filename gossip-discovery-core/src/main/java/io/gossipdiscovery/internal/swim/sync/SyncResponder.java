@@ -5,7 +5,7 @@ import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.membership.MemberState;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Packet;
-import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.RumorCodec;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
@@ -76,7 +76,7 @@ final class SyncResponder {
         }
         boolean isUdp = packet.transport() == TransportKind.UDP;
         boolean isTrusted = !isUdp || asker.contact().hasAnswered;
-        List<Difference> differences = Difference.find(members, request);
+        List<DifferingBucket> differences = DifferingBucket.find(members, request);
         if (differences.isEmpty() || request.isUdpOnly() && !isTrusted) {
             return;
         }
@@ -90,7 +90,7 @@ final class SyncResponder {
 
     private boolean admit(Packet request) {
         if (byteLimit.waitNanos(1) > 0 || requestLimit.waitNanos(1) > 0) {
-            context.reject(request.from(), Rejection.CAPACITY);
+            context.reject(request.from(), DropReason.CAPACITY);
             return false;
         }
         requestLimit.spend(1);
@@ -99,7 +99,7 @@ final class SyncResponder {
 
     /**
      * Answers a sync request by sending the members on which the two nodes differ. Uses several
-     * packets if necessary, but never splits one {@link Difference} across packets.
+     * packets if necessary, but never splits one {@link DifferingBucket} across packets.
      *
      * @return false if nothing was sent because the answer does not fit into {@link
      *     #MAX_UDP_PACKETS} UDP packets
@@ -108,7 +108,7 @@ final class SyncResponder {
             TransportKind transport,
             NodeId to,
             Message.SyncRequest request,
-            List<Difference> differences) {
+            List<DifferingBucket> differences) {
         boolean isUdp = transport == TransportKind.UDP;
         int room = isUdp ? sender.udpRoom() : TCP_ROOM;
         // A node that lacks members gets metadata at once, instead of fetching it afterwards.
@@ -118,7 +118,7 @@ final class SyncResponder {
         Collections.rotate(differences, context.random().nextInt(differences.size()));
         List<Part> parts = new ArrayList<>();
         int leftBytes = -1;
-        for (Difference difference : differences) {
+        for (DifferingBucket difference : differences) {
             List<byte[]> rumors = rumors(difference, Math.min(room / 2, metadataBytes));
             int bytes = 0;
             for (byte[] rumor : rumors) {
@@ -162,7 +162,7 @@ final class SyncResponder {
      * ones. After {@code maxMetadataBytes} of metadata, the remaining members get only a version
      * number.
      */
-    private List<byte[]> rumors(Difference difference, long maxMetadataBytes) {
+    private List<byte[]> rumors(DifferingBucket difference, long maxMetadataBytes) {
         List<byte[]> rumors = new ArrayList<>();
         long bytes = 0;
         for (MemberState member : difference.members()) {

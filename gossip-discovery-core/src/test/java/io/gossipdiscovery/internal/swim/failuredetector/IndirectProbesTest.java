@@ -12,7 +12,7 @@ import io.gossipdiscovery.internal.swim.gossip.PacketSender;
 import io.gossipdiscovery.internal.swim.membership.Membership;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Packet;
-import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.message.WireVersions;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
@@ -96,7 +96,7 @@ class IndirectProbesTest implements SwimListener {
     }
 
     @Override
-    public void packetRejected(Address from, Rejection reason) {
+    public void packetRejected(Address from, DropReason reason) {
         rejected++;
     }
 

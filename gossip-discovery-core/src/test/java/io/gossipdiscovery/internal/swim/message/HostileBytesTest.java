@@ -28,15 +28,15 @@ class HostileBytesTest {
             int withOneRumor = Samples.packet(message, rumors.subList(0, 1)).length;
             for (int length = 0; length < whole.length; length++) {
                 byte[] cut = Arrays.copyOf(whole, length);
-                Rejection asSent = Samples.rejection(cut);
-                assertThat(asSent).isIn(Rejection.TRUNCATED, Rejection.CORRUPT);
+                DropReason asSent = Samples.rejection(cut);
+                assertThat(asSent).isIn(DropReason.TRUNCATED, DropReason.CORRUPT);
                 if (length < HEADER_BYTES) {
                     continue;
                 }
                 boolean isComplete = length == withoutRumors || length == withOneRumor;
                 assertThat(Samples.rejection(Samples.withChecksum(cut)))
                         .as("%s of %d bytes, with a valid checksum", message, length)
-                        .isEqualTo(isComplete ? null : Rejection.TRUNCATED);
+                        .isEqualTo(isComplete ? null : DropReason.TRUNCATED);
             }
         }
     }
@@ -89,12 +89,12 @@ class HostileBytesTest {
     @Test
     void eachInvalidHeaderFieldHasItsOwnRejection() {
         byte[] packet = Samples.packet(new Message.Ping(1, 2, 0), List.of());
-        assertThat(readWith(packet, 0, 'H')).isEqualTo(Rejection.FOREIGN);
-        assertThat(readWith(packet, 14, 9)).isEqualTo(Rejection.MALFORMED); // not its version
-        assertThat(readWith(packet, 15, 0)).isEqualTo(Rejection.MALFORMED); // lowest version
-        assertThat(readWith(packet, 8, packet[8] + 1)).isEqualTo(Rejection.CLUSTER);
-        assertThat(readWith(packet, 17, 5)).isEqualTo(Rejection.MALFORMED); // address family
-        assertThat(readWith(packet, 24, 0xff)).isEqualTo(Rejection.MALFORMED); // generation
+        assertThat(readWith(packet, 0, 'H')).isEqualTo(DropReason.FOREIGN);
+        assertThat(readWith(packet, 14, 9)).isEqualTo(DropReason.MALFORMED); // not its version
+        assertThat(readWith(packet, 15, 0)).isEqualTo(DropReason.MALFORMED); // lowest version
+        assertThat(readWith(packet, 8, packet[8] + 1)).isEqualTo(DropReason.CLUSTER);
+        assertThat(readWith(packet, 17, 5)).isEqualTo(DropReason.MALFORMED); // address family
+        assertThat(readWith(packet, 24, 0xff)).isEqualTo(DropReason.MALFORMED); // generation
     }
 
     @Test
@@ -103,10 +103,10 @@ class HostileBytesTest {
         byte[] huge = Arrays.copyOf(packet, packet.length + 6);
         byte[] rumor = {1, (byte) 0xff, (byte) 0xff, (byte) 0xff, (byte) 0xff, 0x07};
         System.arraycopy(rumor, 0, huge, packet.length, rumor.length);
-        assertThat(Samples.rejection(Samples.withChecksum(huge))).isEqualTo(Rejection.MALFORMED);
+        assertThat(Samples.rejection(Samples.withChecksum(huge))).isEqualTo(DropReason.MALFORMED);
     }
 
-    private Rejection readWith(byte[] packet, int index, int value) {
+    private DropReason readWith(byte[] packet, int index, int value) {
         byte[] altered = packet.clone();
         altered[index] = (byte) value;
         return Samples.rejection(Samples.withChecksum(altered));

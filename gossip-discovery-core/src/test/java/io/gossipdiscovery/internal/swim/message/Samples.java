@@ -185,7 +185,7 @@ final class Samples {
     }
 
     /** Returns why a packet is invalid, or null if it is valid. */
-    static Rejection rejection(byte[] packet) {
+    static DropReason rejection(byte[] packet) {
         try {
             read(packet);
             return null;

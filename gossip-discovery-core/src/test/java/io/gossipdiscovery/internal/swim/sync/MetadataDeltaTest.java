@@ -9,7 +9,7 @@ import io.gossipdiscovery.internal.swim.TestNode;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.MetadataCodec;
 import io.gossipdiscovery.internal.swim.message.MetadataCodec.Parts;
-import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.Holding;
@@ -112,7 +112,7 @@ class MetadataDeltaTest {
                                 List.of())));
 
         assertThat(known(node)).isEqualTo(version(2, "a"));
-        assertThat(node.rejections).containsExactly(Rejection.INVALID_INSTANCE);
+        assertThat(node.rejections).containsExactly(DropReason.INVALID_INSTANCE);
     }
 
     @Test

@@ -11,7 +11,7 @@ import io.gossipdiscovery.internal.swim.TestNode;
 import io.gossipdiscovery.internal.swim.membership.MemberState;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.MetadataCodec;
-import io.gossipdiscovery.internal.swim.message.Rejection;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
@@ -141,7 +141,7 @@ class SyncTest {
                 .hasSize(REQUESTS_PER_INTERVAL);
         assertThat(node.rejections)
                 .hasSize(2_000 - REQUESTS_PER_INTERVAL)
-                .containsOnly(Rejection.CAPACITY);
+                .containsOnly(DropReason.CAPACITY);
     }
 
     @Test

@@ -6,7 +6,7 @@ import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.routing.Router;
 import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
 import io.gossipdiscovery.spring.internal.node.ConfigMapping;
-import io.gossipdiscovery.spring.internal.node.FirstView;
+import io.gossipdiscovery.spring.internal.node.InitialViewWaiter;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.node.GossipNode;
 
@@ -133,7 +133,7 @@ public final class ConfigServerLookup
                 return node.awaitCatalog(service);
             }
         }
-        return askSeeds(new NodeClient(config), FirstView.limit(properties.join().waitingTime()));
+        return askSeeds(new NodeClient(config), InitialViewWaiter.limit(properties.join().waitingTime()));
     }
 
     /** Asks until a seed answers. As for any first lookup, the time limit counts only once. */

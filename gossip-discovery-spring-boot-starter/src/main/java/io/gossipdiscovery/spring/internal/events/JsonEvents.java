@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.internal.events;
 
-import io.gossipdiscovery.internal.shared.Printable;
+import io.gossipdiscovery.internal.shared.TextSanitizer;
 import io.gossipdiscovery.messaging.Answers;
 import io.gossipdiscovery.messaging.EventQueue;
 import io.gossipdiscovery.messaging.EventsLost;
@@ -141,7 +141,7 @@ public final class JsonEvents implements GossipEvents {
                     "Cannot read "
                             + type.getName()
                             + " from JSON: "
-                            + Printable.of(String.valueOf(e.getMessage())));
+                            + TextSanitizer.of(String.valueOf(e.getMessage())));
         }
     }
 

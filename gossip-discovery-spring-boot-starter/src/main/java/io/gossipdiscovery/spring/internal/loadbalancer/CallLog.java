@@ -10,7 +10,7 @@ import io.gossipdiscovery.routing.Caller;
 import io.gossipdiscovery.routing.CallerEvent;
 import io.gossipdiscovery.routing.ConnectionFailure;
 import io.gossipdiscovery.routing.Target;
-import io.gossipdiscovery.spring.internal.discovery.EventMember;
+import io.gossipdiscovery.spring.internal.discovery.HistoryMemberLookup;
 import io.gossipdiscovery.spring.internal.discovery.ServiceCaller;
 import io.gossipdiscovery.spring.node.GossipNode;
 
@@ -74,7 +74,7 @@ public final class CallLog {
             line =
                     line.addKeyValue(
                             entry.get().site().isEmpty() ? "member" : "site",
-                            EventMember.where(entry.get()));
+                            HistoryMemberLookup.where(entry.get()));
         }
         switch (event.kind()) {
             case EJECTED -> {
@@ -89,7 +89,7 @@ public final class CallLog {
                         it -> node.running().ifPresent(running -> ejected(running, it, failure)));
             }
             case OUTLIER_FOUND -> {
-                line.log("Avoiding {} at {}: {}", name, event.target(), event.text());
+                line.log("{} at {} is an outlier: {}", name, event.target(), event.text());
                 entry.ifPresent(
                         it ->
                                 node.running()
@@ -102,7 +102,7 @@ public final class CallLog {
                                                                 event.text())));
             }
             case OUTLIER_CLEARED ->
-                    line.log("No longer avoiding {} at {}: {}", name, event.target(), event.text());
+                    line.log("{} at {} is no longer an outlier: {}", name, event.target(), event.text());
             case FAILOVER_STARTED ->
                     log.warn("Calls to {} leave this site: {}", service, event.text());
             case FAILOVER_ENDED -> log.info("Calls to {} no longer leave this site", service);
@@ -139,7 +139,7 @@ public final class CallLog {
     private static void addToHistory(
             GossipDiscovery running, CatalogEntry entry, Kind kind, String detail) {
         Instant now = Instant.ofEpochMilli(System.currentTimeMillis());
-        EventMember.of(running, entry)
+        HistoryMemberLookup.of(running, entry)
                 .map(member -> new HistoryEntry(now, kind, member).withDetail(detail))
                 .ifPresent(NodeAccess.inspect(running)::addToHistory);
     }

@@ -44,7 +44,7 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
     private final Function<NodeConfig, GossipDiscovery> starter;
     private volatile @Nullable GossipDiscovery latest;
     private volatile boolean running;
-    private volatile @Nullable FirstView firstView;
+    private volatile @Nullable InitialViewWaiter firstView;
     private volatile boolean isClosed;
 
     /**
@@ -125,19 +125,19 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
 
     @Override
     public Duration timeSinceStart() {
-        FirstView view = firstView;
+        InitialViewWaiter view = firstView;
         return view == null ? Duration.ZERO : view.elapsed();
     }
 
     private Catalog awaitView(@Nullable String service) {
-        FirstView view = startedView();
+        InitialViewWaiter view = startedView();
         if (view != null) {
             view.await(service);
         }
         return catalog();
     }
 
-    private @Nullable FirstView startedView() {
+    private @Nullable InitialViewWaiter startedView() {
         if (firstView == null) {
             startIfNew();
         }
@@ -146,7 +146,7 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
 
     @Override
     public boolean isCatalogReady(@Nullable String service) {
-        FirstView view = firstView;
+        InitialViewWaiter view = firstView;
         return view == null ? isClosed : view.isReady(service);
     }
 
@@ -163,7 +163,7 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
             GossipDiscovery node = startNode();
             latest = node;
             running = true;
-            firstView = new FirstView(node, joinTimeout);
+            firstView = new InitialViewWaiter(node, joinTimeout);
         }
     }
 

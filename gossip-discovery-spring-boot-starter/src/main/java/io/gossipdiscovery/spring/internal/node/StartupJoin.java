@@ -103,7 +103,7 @@ public final class StartupJoin implements ApplicationRunner, Ordered {
     private void awaitGate(GossipDiscovery running) {
         boolean isAutomatic = settings.timeout() == null && !running.self().address().isLoopback();
         JoinGate gate = new JoinGate(isAutomatic, node.timeSinceStart());
-        JoinFacts facts = new JoinFacts(running, readySeeds);
+        JoinGateInputs facts = new JoinGateInputs(running, readySeeds);
         Set<Reason> logged = EnumSet.noneOf(Reason.class);
         while (canWait(running)) {
             List<?> seen = progress(running);

@@ -5,7 +5,7 @@ import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryPropert
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
-import io.gossipdiscovery.spring.internal.settings.LeftoverSwitch;
+import io.gossipdiscovery.spring.internal.settings.OldRegistryOptOutCheck;
 import io.gossipdiscovery.spring.internal.settings.RegistrationProperties.InitialStatus;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
 import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
@@ -98,7 +98,7 @@ public final class GossipAutoServiceRegistration
     private boolean startsOnHold() {
         InitialStatus given = properties.registration().initialStatus();
         return given == null
-                ? LeftoverSwitch.isOutOfService(context.getEnvironment())
+                ? OldRegistryOptOutCheck.isOutOfService(context.getEnvironment())
                 : given == InitialStatus.OUT_OF_SERVICE;
     }
 

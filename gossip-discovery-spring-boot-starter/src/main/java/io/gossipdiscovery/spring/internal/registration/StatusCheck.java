@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Runs a check once a second, and withholds calls from this application while it does not pass.
- * {@link CheckResults} has the rules.
+ * {@link HealthStatusTracker} has the rules.
  */
 public abstract class StatusCheck implements SmartLifecycle {
 
@@ -87,14 +87,14 @@ public abstract class StatusCheck implements SmartLifecycle {
                 DaemonThreads.withoutQueue("gossip-status-check", MAX_HANGING);
         private final ScheduledExecutorService timer = DaemonThreads.named("gossip-status-timer");
         private final CountDownLatch firstResult = new CountDownLatch(1);
-        private final CheckResults results = new CheckResults();
+        private final HealthStatusTracker results = new HealthStatusTracker();
         private InstanceStatus published = InstanceStatus.STARTING;
 
         void begin() {
             registration.setCheckResult(StatusCheck.this, published);
             timer.scheduleWithFixedDelay(() -> update(this::tick), 0, 1, TimeUnit.SECONDS);
             try {
-                firstResult.await(CheckResults.TIMEOUT_SECONDS, TimeUnit.SECONDS);
+                firstResult.await(HealthStatusTracker.TIMEOUT_SECONDS, TimeUnit.SECONDS);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }

@@ -97,7 +97,7 @@ record UnknownSetting(
             String value, ConfigurableEnvironment environment, Set<String> identities) {
         for (MatchResult placeholder : PLACEHOLDER.matcher(value).results().toList()) {
             String name = placeholder.group(1);
-            if (identities.add(new WrittenName(name).identity())) {
+            if (identities.add(new PropertyNameMatcher(name).identity())) {
                 environment.getPropertySources().stream()
                         .flatMap(source -> Stream.ofNullable(source.getProperty(name)))
                         .findFirst()
@@ -114,7 +114,7 @@ record UnknownSetting(
      *     SpringApplication.setEnvironmentPrefix("shop")}. Usually empty
      */
     private record Property(
-            PropertySource<?> source, String prefix, String name, WrittenName written) {
+            PropertySource<?> source, String prefix, String name, PropertyNameMatcher written) {
 
         static Stream<Property> allOf(PropertySource<?> source) {
             if (source instanceof CompositePropertySource composite) {
@@ -136,7 +136,7 @@ record UnknownSetting(
                                             source,
                                             prefix,
                                             name,
-                                            new WrittenName(
+                                            new PropertyNameMatcher(
                                                     name.startsWith(prefix)
                                                             ? name.substring(prefix.length())
                                                             : name)));

@@ -150,7 +150,7 @@ class OutlierReportTest {
         assertThat(logLines(output)).isEmpty();
 
         call(200, this::fail);
-        assertThat(logLines(output)).singleElement().asString().contains("Avoiding", "0 of 40");
+        assertThat(logLines(output)).singleElement().asString().contains("is an outlier", "0 of 40");
         assertThat(NodeAccess.inspect(node.discovery()).history())
                 .filteredOn(it -> it.kind() == HistoryEntry.Kind.OUTLIER)
                 .filteredOn(it -> it.member().id().equals(provider.self()))
@@ -162,7 +162,7 @@ class OutlierReportTest {
                 .hasSize(2)
                 .last()
                 .asString()
-                .contains("No longer avoiding", "it answers like the others");
+                .contains("is no longer an outlier", "it answers like the others");
     }
 
     @Test
@@ -178,7 +178,7 @@ class OutlierReportTest {
         assertThat(logLines(output))
                 .last()
                 .asString()
-                .contains("No longer avoiding", "still failed, but no other instance does better");
+                .contains("is no longer an outlier", "still failed, but no other instance does better");
     }
 
     @Test
@@ -244,7 +244,7 @@ class OutlierReportTest {
     private List<String> logLines(CapturedOutput output) {
         return output.getOut()
                 .lines()
-                .filter(it -> it.contains("voiding " + service + "/"))
+                .filter(it -> it.contains(" an outlier: ") && it.contains(" " + service + "/"))
                 .toList();
     }
 

@@ -6,7 +6,7 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import com.google.gson.JsonParser;
 
 import io.gossipdiscovery.bridge.internal.consul.ConsulApi;
-import io.gossipdiscovery.bridge.internal.http.Refusal;
+import io.gossipdiscovery.bridge.internal.http.HttpStatusException;
 import io.gossipdiscovery.bridge.internal.http.Request;
 import io.gossipdiscovery.bridge.internal.http.Response;
 import io.netty.handler.codec.http.DefaultHttpRequest;
@@ -74,7 +74,7 @@ class ConsulFuzzTest {
             SERVICES.channel.runPendingTasks();
             assertThat(answer.isDone()).isTrue();
             return answer.join();
-        } catch (Refusal refusal) {
+        } catch (HttpStatusException refusal) {
             return refusal.response();
         }
     }

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 
-import io.gossipdiscovery.bridge.internal.link.Answer;
+import io.gossipdiscovery.bridge.internal.link.PollResponse;
 import io.gossipdiscovery.bridge.internal.link.InstanceGroup;
 import io.gossipdiscovery.bridge.internal.link.InstanceGroups;
-import io.gossipdiscovery.bridge.internal.link.Poll;
+import io.gossipdiscovery.bridge.internal.link.PollRequest;
 import io.gossipdiscovery.model.Instance;
 
 import org.junit.jupiter.params.provider.MethodSource;
@@ -29,9 +29,9 @@ class LinkFuzzTest {
     static Stream<byte[]> samples() {
         List<String> names = List.of("orders", "stock");
         InstanceGroups none = InstanceGroups.EMPTY;
-        Poll poll = new Poll("eu", "us", 1, 2, true, names, none.hash(), none.shortHashes());
-        Answer answer =
-                new Answer(
+        PollRequest poll = new PollRequest("eu", "us", 1, 2, true, names, none.hash(), none.shortHashes());
+        PollResponse answer =
+                new PollResponse(
                         1,
                         2,
                         3,
@@ -47,12 +47,12 @@ class LinkFuzzTest {
     @MethodSource("samples")
     @FuzzTest
     void anyMessageIsReadOrRefused(byte[] bytes) {
-        valid(() -> Poll.read(bytes))
+        valid(() -> PollRequest.read(bytes))
                 .ifPresent(
                         poll ->
                                 assertThat(EXPORTED.missingIn(poll).isEmpty())
                                         .isEqualTo(poll.hash().equals(EXPORTED.hash())));
-        valid(() -> EXPORTED.with(Answer.read(bytes).groups()))
+        valid(() -> EXPORTED.with(PollResponse.read(bytes).groups()))
                 .ifPresent(groups -> groups.all().forEach(LinkFuzzTest::survivesAnotherLink));
     }
 

@@ -3,12 +3,12 @@ package io.gossipdiscovery.bridge.internal.consul;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonPrimitive;
 
-import io.gossipdiscovery.bridge.internal.http.Handler;
-import io.gossipdiscovery.bridge.internal.http.Refusal;
+import io.gossipdiscovery.bridge.internal.http.RequestHandler;
+import io.gossipdiscovery.bridge.internal.http.HttpStatusException;
 import io.gossipdiscovery.bridge.internal.http.Request;
 import io.gossipdiscovery.bridge.internal.http.Response;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
-import io.gossipdiscovery.bridge.internal.runtime.ClusterSearch;
+import io.gossipdiscovery.bridge.internal.runtime.ClusterJoinCheck;
 import io.gossipdiscovery.bridge.internal.runtime.Datacenters;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.model.Subscription;
@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  * <p>A blocking query waits only if its index is the present one. So a client that comes from
  * another bridge, or from Consul, gets an answer at once.
  */
-public final class ConsulApi implements Handler {
+public final class ConsulApi implements RequestHandler {
     private static final Set<String> STATES = Set.of("any", "passing", "warning", "critical");
 
     /** The first segments of the routes that Consul has. */
@@ -67,10 +67,10 @@ public final class ConsulApi implements Handler {
 
     private final BridgeContext context;
     private final BooleanSupplier isReady;
-    private final ClusterSearch search;
+    private final ClusterJoinCheck search;
     private final Datacenters datacenters;
-    private final Snapshots snapshots =
-            new Snapshots(System.currentTimeMillis(), ThreadLocalRandom.current().nextInt());
+    private final SnapshotCache snapshots =
+            new SnapshotCache(System.currentTimeMillis(), ThreadLocalRandom.current().nextInt());
 
     /** The blocking queries by the name of their snapshot. Each has a connection of its own. */
     private final Map<String, Set<CompletableFuture<Boolean>>> waiting = new HashMap<>();
@@ -78,7 +78,7 @@ public final class ConsulApi implements Handler {
     /**
      * What a route answers.
      *
-     * @param snapshot the name of a service, or {@link Snapshots#ALL}
+     * @param snapshot the name of a service, or {@link SnapshotCache#ALL}
      * @param parameters those that only this route has
      * @param canWait whether Consul has blocking queries for it
      * @param body writes the instances that match the parameters
@@ -92,7 +92,7 @@ public final class ConsulApi implements Handler {
     public ConsulApi(BridgeContext context, BooleanSupplier isReady) {
         this.context = context;
         this.isReady = isReady;
-        search = new ClusterSearch(context.node());
+        search = new ClusterJoinCheck(context.node());
         datacenters = new Datacenters(context.config());
     }
 
@@ -118,7 +118,7 @@ public final class ConsulApi implements Handler {
     public CompletableFuture<Response> handle(Request request) {
         List<String> path = request.path();
         if (path.size() < 2 || !path.get(0).equals("v1") || !CONSULS.contains(path.get(1))) {
-            throw new Refusal(404, "This port serves Consul's API below /v1, and /prometheus.");
+            throw new HttpStatusException(404, "This port serves Consul's API below /v1, and /prometheus.");
         }
         if (!request.method().equals("GET") || path.size() < 3 || path.size() > 4) {
             throw notSupported(request);
@@ -128,7 +128,7 @@ public final class ConsulApi implements Handler {
                 path.size() == 3
                         ? read(request)
                         : read(request, path.get(3).toLowerCase(Locale.ROOT));
-        Query query = Query.of(request, datacenters, read.parameters);
+        ConsulQuery query = ConsulQuery.of(request, datacenters, read.parameters);
         requireReady();
         String snapshot = query.snapshot(read.snapshot);
         if (!read.canWait || query.index() != snapshots.get(snapshot).index) {
@@ -144,7 +144,7 @@ public final class ConsulApi implements Handler {
     /**
      * Returns a future that tells whether the snapshot has changed before the query's time ends.
      */
-    private CompletableFuture<Boolean> change(String snapshot, Query query) {
+    private CompletableFuture<Boolean> change(String snapshot, ConsulQuery query) {
         CompletableFuture<Boolean> change = new CompletableFuture<>();
         Set<CompletableFuture<Boolean>> all =
                 waiting.computeIfAbsent(snapshot, any -> new LinkedHashSet<>());
@@ -166,11 +166,11 @@ public final class ConsulApi implements Handler {
         return change;
     }
 
-    private Response answer(List<String> path, Read read, Query query) {
+    private Response answer(List<String> path, Read read, ConsulQuery query) {
         requireReady();
-        Snapshot snapshot = snapshots.get(query.snapshot(read.snapshot));
+        IndexedSnapshot snapshot = snapshots.get(query.snapshot(read.snapshot));
         if (!search.isOver() && read.canWait && snapshot.entries.isEmpty()) {
-            throw new Refusal(503, "This bridge has not found its cluster yet. See its log.");
+            throw new HttpStatusException(503, "This bridge has not found its cluster yet. See its log.");
         }
         Function<List<ConsulEntry>, String> body =
                 all ->
@@ -192,7 +192,7 @@ public final class ConsulApi implements Handler {
 
     private void requireReady() {
         if (!isReady.getAsBoolean()) {
-            throw Refusal.notReady();
+            throw HttpStatusException.notReady();
         }
     }
 
@@ -206,7 +206,7 @@ public final class ConsulApi implements Handler {
             case "catalog/datacenters" -> fixed(ConsulJson.texts(datacenters.all()));
             case "agent/services" ->
                     new Read(
-                            Snapshots.ALL,
+                            SnapshotCache.ALL,
                             Set.of(),
                             false,
                             all -> json.byId(all.toList()).toString());
@@ -214,7 +214,7 @@ public final class ConsulApi implements Handler {
             case "status/leader" -> fixed(new JsonPrimitive(self));
             case "status/peers" -> fixed(ConsulJson.texts(List.of(self)));
             case "health/service", "health/checks", "health/state", "catalog/service" ->
-                    throw new Refusal(400, "The name at the end of the path is missing.");
+                    throw new HttpStatusException(400, "The name at the end of the path is missing.");
             default -> throw notSupported(request);
         };
     }
@@ -235,7 +235,7 @@ public final class ConsulApi implements Handler {
                     new Read(name, Set.of("tag"), true, all -> array(all.map(json::catalog)));
             case "health/state" -> {
                 if (!STATES.contains(name)) {
-                    throw new Refusal(400, "The state must be any, passing, warning or critical.");
+                    throw new HttpStatusException(400, "The state must be any, passing, warning or critical.");
                 }
                 yield ofAll(
                         all ->
@@ -255,11 +255,11 @@ public final class ConsulApi implements Handler {
     }
 
     private static Read ofAll(Function<Stream<ConsulEntry>, String> body) {
-        return new Read(Snapshots.ALL, Set.of(), true, body);
+        return new Read(SnapshotCache.ALL, Set.of(), true, body);
     }
 
     private static Read fixed(JsonElement body) {
-        return new Read(Snapshots.ALL, Set.of(), false, any -> body.toString());
+        return new Read(SnapshotCache.ALL, Set.of(), false, any -> body.toString());
     }
 
     private String nodes(Stream<ConsulEntry> all) {
@@ -271,7 +271,7 @@ public final class ConsulApi implements Handler {
         return elements.map(JsonElement::toString).collect(Collectors.joining(",", "[", "]"));
     }
 
-    private static Refusal notSupported(Request request) {
+    private static HttpStatusException notSupported(Request request) {
         String area = request.path().get(1);
         boolean isRegistration = !request.method().equals("GET") && area.matches("agent|catalog");
         String reason;
@@ -287,6 +287,6 @@ public final class ConsulApi implements Handler {
                             + area
                             + ": switch that feature off in the client, or keep Consul for it.";
         }
-        return new Refusal(501, reason);
+        return new HttpStatusException(501, reason);
     }
 }

@@ -75,7 +75,7 @@ record ConsulJson(String datacenter) {
         instance.metadata().entrySet().stream()
                 .filter(
                         it ->
-                                !Tags.isTag(it.getKey())
+                                !ConsulTags.isTag(it.getKey())
                                         && !it.getKey().equals(Instances.EUREKA_METADATA))
                 .forEach(it -> json.addProperty(it.getKey(), it.getValue()));
         json.addProperty("secure", Boolean.toString(instance.secure())); // Spring reads this

@@ -4,7 +4,7 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.runtime.AllowedAddresses;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters.Count;
-import io.gossipdiscovery.bridge.internal.runtime.ClusterSearch;
+import io.gossipdiscovery.bridge.internal.runtime.ClusterJoinCheck;
 import io.gossipdiscovery.bridge.internal.runtime.RemoteInstances;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Subscription;
@@ -80,7 +80,7 @@ public final class DnsAnswers {
 
     private final BridgeContext context;
     private final BooleanSupplier isReady;
-    private final ClusterSearch search;
+    private final ClusterJoinCheck search;
     private final DnsZone zone;
     private final HostAddresses hosts;
     private final Name domain;
@@ -92,7 +92,7 @@ public final class DnsAnswers {
                         name -> AllowedAddresses.of(name, context.node().self().address()).get(0));
         this.context = context;
         this.isReady = isReady;
-        search = new ClusterSearch(context.node());
+        search = new ClusterJoinCheck(context.node());
         zone = new DnsZone(context.node(), context.config());
         domain = Name.fromConstantString(context.config().domain() + ".");
         soa =

@@ -6,7 +6,7 @@ import io.gossipdiscovery.bridge.internal.dns.DnsAnswers.Transport;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters.Count;
 import io.gossipdiscovery.bridge.internal.runtime.FairLimit;
-import io.gossipdiscovery.bridge.internal.runtime.Guarded;
+import io.gossipdiscovery.bridge.internal.runtime.ThreadFailureGuard;
 import io.gossipdiscovery.bridge.internal.runtime.RateLimit;
 import io.gossipdiscovery.bridge.internal.runtime.ServerPorts;
 import io.gossipdiscovery.internal.shared.BackgroundLog;
@@ -256,7 +256,7 @@ public final class DnsServer {
     }
 
     private void count(Throwable cause) {
-        Guarded.reportIfFatal(cause);
+        ThreadFailureGuard.reportIfFatal(cause);
         if (cause instanceof DecoderException) {
             context.counters().add(Count.DNS_INVALID);
         } else if (!(cause instanceof IOException)

@@ -2,7 +2,7 @@ package io.gossipdiscovery.bridge.internal.dns;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
-import io.gossipdiscovery.bridge.internal.consul.Tags;
+import io.gossipdiscovery.bridge.internal.consul.ConsulTags;
 import io.gossipdiscovery.bridge.internal.runtime.Datacenters;
 import io.gossipdiscovery.bridge.internal.runtime.RemoteInstances;
 import io.gossipdiscovery.bridge.internal.runtime.ServiceAliases;
@@ -40,7 +40,7 @@ final class DnsZone {
 
     private final GossipDiscovery node;
     private final Datacenters datacenters;
-    private final ServiceAliases tags = new ServiceAliases(Tags::of);
+    private final ServiceAliases tags = new ServiceAliases(ConsulTags::of);
     private final Router here = Router.create().withoutFailover();
 
     DnsZone(GossipDiscovery node, BridgeConfig config) {
@@ -136,7 +136,7 @@ final class DnsZone {
     private List<Instance> instances(String tag, String service, String site) {
         String name = nameIn(service, site);
         return entries(service, site).stream()
-                .filter(it -> tag.isEmpty() || Tags.has(tags.of(name, it), tag))
+                .filter(it -> tag.isEmpty() || ConsulTags.has(tags.of(name, it), tag))
                 .map(CatalogEntry::instance)
                 .toList();
     }

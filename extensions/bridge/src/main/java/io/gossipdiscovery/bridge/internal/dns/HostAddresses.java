@@ -1,7 +1,7 @@
 package io.gossipdiscovery.bridge.internal.dns;
 
-import io.gossipdiscovery.bridge.internal.registry.Capacity;
-import io.gossipdiscovery.bridge.internal.runtime.Guarded;
+import io.gossipdiscovery.bridge.internal.registry.InstanceQuota;
+import io.gossipdiscovery.bridge.internal.runtime.ThreadFailureGuard;
 import io.gossipdiscovery.model.Instance;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -69,7 +69,7 @@ final class HostAddresses implements AutoCloseable {
 
         private void work() {
             for (Host host = next(); host != null && !threads.isShutdown(); host = next()) {
-                Guarded.task(host).run();
+                ThreadFailureGuard.task(host).run();
             }
         }
 
@@ -95,7 +95,7 @@ final class HostAddresses implements AutoCloseable {
 
         Host(Instance instance, long nowNanos) {
             name = instance.host();
-            party = Capacity.partyOf(instance);
+            party = InstanceQuota.partyOf(instance);
             address = NetUtil.createInetAddressFromIpAddressString(name);
             isName = address == null;
             askedNanos = nowNanos - REFRESH_NANOS;

@@ -4,14 +4,14 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.access.Party;
 import io.gossipdiscovery.bridge.internal.access.ServicePatterns;
 import io.gossipdiscovery.bridge.internal.access.TokenChange;
-import io.gossipdiscovery.bridge.internal.consul.Tags;
+import io.gossipdiscovery.bridge.internal.consul.ConsulTags;
 import io.gossipdiscovery.bridge.internal.http.AccessCheck;
-import io.gossipdiscovery.bridge.internal.http.Handler;
-import io.gossipdiscovery.bridge.internal.http.Refusal;
+import io.gossipdiscovery.bridge.internal.http.RequestHandler;
+import io.gossipdiscovery.bridge.internal.http.HttpStatusException;
 import io.gossipdiscovery.bridge.internal.http.Request;
 import io.gossipdiscovery.bridge.internal.http.Response;
 import io.gossipdiscovery.bridge.internal.readiness.ReadinessTracker;
-import io.gossipdiscovery.bridge.internal.registry.Capacity;
+import io.gossipdiscovery.bridge.internal.registry.InstanceQuota;
 import io.gossipdiscovery.bridge.internal.registry.ClientPortMonitor;
 import io.gossipdiscovery.bridge.internal.registry.ClusterRegistrations;
 import io.gossipdiscovery.bridge.internal.registry.DoubleRegistrationWarnings;
@@ -24,7 +24,7 @@ import io.gossipdiscovery.bridge.internal.registry.SocketConnector;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters.Count;
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
-import io.gossipdiscovery.bridge.internal.runtime.Guarded;
+import io.gossipdiscovery.bridge.internal.runtime.ThreadFailureGuard;
 import io.gossipdiscovery.bridge.internal.runtime.Scheduler;
 import io.gossipdiscovery.internal.shared.BackgroundLog;
 import io.gossipdiscovery.model.Instance;
@@ -45,7 +45,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** The routes of Eureka's API, below {@code /eureka} and {@code /eureka/v2}. */
-public final class EurekaApi implements Handler {
+public final class EurekaApi implements RequestHandler {
     private static final long TICK_MILLIS = 500;
     private static final String FULL =
             "It refuses further Eureka clients of %s. Move some of them to the starter, or register less metadata.";
@@ -60,7 +60,7 @@ public final class EurekaApi implements Handler {
     private final HostNameCache names;
     private final ClientPortMonitor portMonitor;
     private final Registry registry;
-    private final Listing listing;
+    private final EurekaResponseCache listing;
     private final DoubleRegistrationWarnings doubleRegistrations;
 
     public EurekaApi(BridgeContext context, ReadinessTracker startup) {
@@ -76,7 +76,7 @@ public final class EurekaApi implements Handler {
                         Scheduler.of(context.loop()),
                         new SocketConnector(context.loop(), names));
         registry = portMonitor.registry();
-        listing = new Listing(node, names);
+        listing = new EurekaResponseCache(node, names);
         doubleRegistrations = new DoubleRegistrationWarnings(node);
     }
 
@@ -93,7 +93,7 @@ public final class EurekaApi implements Handler {
         parts.add(startup.compareWithOtherBridges());
         if (!context.config().copyFrom().isEmpty()) {
             parts.add(
-                    new OldServerCopier(
+                    new EurekaServerCopier(
                                     context,
                                     registry,
                                     startup,
@@ -103,7 +103,7 @@ public final class EurekaApi implements Handler {
         }
         context.loop()
                 .scheduleWithFixedDelay(
-                        Guarded.task(this::tick), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+                        ThreadFailureGuard.task(this::tick), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
         return () -> parts.forEach(Subscription::close);
     }
 
@@ -120,7 +120,7 @@ public final class EurekaApi implements Handler {
                 registry.revoke(
                         (it, credential) ->
                                 change.revokes(
-                                        Capacity.partyOf(it),
+                                        InstanceQuota.partyOf(it),
                                         credential,
                                         party -> mayHave(party, it)));
         if (count > 0) {
@@ -132,11 +132,11 @@ public final class EurekaApi implements Handler {
 
     private static boolean mayHave(Party party, Instance instance) {
         return party.mayRegister().matches(instance.service())
-                && (party.maySetTags() || Tags.of(instance).isEmpty());
+                && (party.maySetTags() || ConsulTags.of(instance).isEmpty());
     }
 
     @Override
-    public void refused(Request request, Refusal refusal) {
+    public void refused(Request request, HttpStatusException refusal) {
         List<String> path = request.path();
         if (request.method().equals("POST")
                 && path.size() > 2
@@ -144,7 +144,7 @@ public final class EurekaApi implements Handler {
             context.counters().add(Count.EUREKA_REFUSED);
             refusals.refused(
                     request.party().name(),
-                    CatalogNames.service(path.get(path.size() - 1)),
+                    NameSanitizer.service(path.get(path.size() - 1)),
                     refusal,
                     System.nanoTime());
         }
@@ -161,29 +161,29 @@ public final class EurekaApi implements Handler {
             return CompletableFuture.completedFuture(read(request, path));
         }
         if (node.diagnostics().isJoining()) {
-            throw new Refusal(503, "This bridge is joining its cluster. That takes up to 5 s.");
+            throw new HttpStatusException(503, "This bridge is joining its cluster. That takes up to 5 s.");
         }
         try {
             return CompletableFuture.completedFuture(write(request, path));
-        } catch (Refusal refusal) {
+        } catch (HttpStatusException refusal) {
             refused(request, refusal);
             throw refusal;
         }
     }
 
-    private static Refusal unknownPath() {
-        return new Refusal(
+    private static HttpStatusException unknownPath() {
+        return new HttpStatusException(
                 404, "This bridge serves apps, instances, vips and svips below /eureka/.");
     }
 
     private Response read(Request request, List<String> path) {
-        if (request.header("User-Agent").equals(OldServer.USER_AGENT)) {
+        if (request.header("User-Agent").equals(EurekaServerClient.USER_AGENT)) {
             return Response.empty(204); // a copy from a bridge would renew leases for ever
         }
         startup.checkReady();
-        Documents format = Documents.of(request);
+        EurekaResponseWriter format = EurekaResponseWriter.of(request);
         String name = path.size() > 1 ? path.get(1) : "";
-        String service = CatalogNames.service(name);
+        String service = NameSanitizer.service(name);
         return switch (path.isEmpty() ? "" : path.get(0) + "/" + (path.size() - 1)) {
             case "apps/0" -> listing.all(format);
             case "apps/1" ->
@@ -191,19 +191,19 @@ public final class EurekaApi implements Handler {
                             ? listing.delta(format)
                             : listing.application(service, format);
             case "apps/2" -> {
-                Instance.Key key = CatalogNames.key(name, path.get(2));
+                Instance.Key key = NameSanitizer.key(name, path.get(2));
                 EurekaRegistration listed = listing.instance(service, key.id());
                 yield instance(listed != null ? listed : registry.findUnlisted(key), format);
             }
-            case "instances/1" -> instance(listing.instance(null, CatalogNames.id(name)), format);
+            case "instances/1" -> instance(listing.instance(null, NameSanitizer.id(name)), format);
             case "vips/1" -> listing.vip(EurekaField.VIP, name, format);
             case "svips/1" -> listing.vip(EurekaField.SECURE_VIP, name, format);
             default -> throw unknownPath();
         };
     }
 
-    private static Response instance(@Nullable EurekaRegistration found, Documents format) {
-        return found == null ? notFound() : new Documents(format.isJson(), false).instance(found);
+    private static Response instance(@Nullable EurekaRegistration found, EurekaResponseWriter format) {
+        return found == null ? notFound() : new EurekaResponseWriter(format.isJson(), false).instance(found);
     }
 
     /** Has no body, because Spring's client would try to read it as an instance. */
@@ -215,18 +215,18 @@ public final class EurekaApi implements Handler {
         if (path.size() < 2 || path.size() > 4 || !path.get(0).equals("apps")) {
             throw unknownPath();
         }
-        String service = CatalogNames.service(path.get(1));
+        String service = NameSanitizer.service(path.get(1));
         if (!request.party().mayRegister().matches(service)) {
-            throw new Refusal(403, "This token may not register or change this application.");
+            throw new HttpStatusException(403, "This token may not register or change this application.");
         }
 
-        if (SiteNames.hasSite(node.catalog(), service)) {
-            throw new Refusal(
+        if (ReservedSiteNames.hasSite(node.catalog(), service)) {
+            throw new HttpStatusException(
                     403,
                     "This name ends in the name of a site. Use the plain name, at a bridge of that site.");
         }
         String target = path.size() == 4 ? "id/" + path.get(3) : path.size() == 3 ? "id" : "app";
-        Instance.Key key = CatalogNames.key(service, path.size() > 2 ? path.get(2) : "");
+        Instance.Key key = NameSanitizer.key(service, path.size() > 2 ? path.get(2) : "");
         try {
             return switch (request.method() + " " + target) {
                 case "POST app" -> register(request, service);
@@ -234,17 +234,17 @@ public final class EurekaApi implements Handler {
                 case "DELETE id" -> cancel(key);
                 case "PUT id/status", "DELETE id/status" -> changeStatus(request, key);
                 case "PUT id/metadata" -> changeMetadata(request, key);
-                default -> throw new Refusal(405, "Eureka's API has no such request.");
+                default -> throw new HttpStatusException(405, "Eureka's API has no such request.");
             };
         } catch (IllegalArgumentException e) {
-            throw new Refusal(400, "The bridge cannot list this: " + e.getMessage() + ".");
+            throw new HttpStatusException(400, "The bridge cannot list this: " + e.getMessage() + ".");
         }
     }
 
     private static EurekaRegistration readRegistration(Request request) {
         String type = request.header("Content-Type").toLowerCase(Locale.ROOT);
         if (!type.contains("json") && !type.contains("xml")) {
-            throw new Refusal(415, "Set the Content-Type to application/json or application/xml.");
+            throw new HttpStatusException(415, "Set the Content-Type to application/json or application/xml.");
         }
         EurekaRegistration sent =
                 type.contains("json")
@@ -257,12 +257,12 @@ public final class EurekaApi implements Handler {
     private Response register(Request request, String service) {
         EurekaRegistration registration = readRegistration(request);
         if (!registration.instance().service().equals(service)) {
-            throw new Refusal(400, "The URL names another application than 'app' in the body.");
+            throw new HttpStatusException(400, "The URL names another application than 'app' in the body.");
         }
         if (!registration.vips().stream().allMatch(request.party().mayRegister()::matches)) {
-            throw new Refusal(403, "This token may not register this VIP address.");
+            throw new HttpStatusException(403, "This token may not register this VIP address.");
         }
-        SiteNames.check(node.catalog(), registration);
+        ReservedSiteNames.check(node.catalog(), registration);
         heard(registry.register(registration), request);
         doubleRegistrations.check(registration);
         return Response.empty(204);
@@ -271,7 +271,7 @@ public final class EurekaApi implements Handler {
     private Response renew(Request request, Instance.Key key) {
         String dirty = request.parameter("lastDirtyTimestamp");
         if (dirty != null && !dirty.matches("\\d{0,18}")) {
-            throw new Refusal(400, "lastDirtyTimestamp must be a whole number.");
+            throw new HttpStatusException(400, "lastDirtyTimestamp must be a whole number.");
         }
         Lease lease = registry.renew(key, dirty == null ? 0 : Long.parseLong("0" + dirty));
         if (lease == null) {
@@ -279,7 +279,7 @@ public final class EurekaApi implements Handler {
         }
         heard(lease, request);
         String party = request.party().name();
-        if (Party.isToken(party) && !party.equals(Capacity.partyOf(lease.instance()))) {
+        if (Party.isToken(party) && !party.equals(InstanceQuota.partyOf(lease.instance()))) {
             // The client has moved to this token, so removing its earlier one must not remove it.
             registry.change(
                     EurekaRegistration.unpack(lease.instance()).with(EurekaField.OWNER, party));
@@ -310,7 +310,7 @@ public final class EurekaApi implements Handler {
         String value = request.parameter("value");
         InstanceStatus status = EurekaRegistration.status(String.valueOf(value));
         if (!status.name().equals(value) && (isSet || value != null)) {
-            throw new Refusal(400, "value must be UP, DOWN, STARTING, OUT_OF_SERVICE or UNKNOWN.");
+            throw new HttpStatusException(400, "value must be UP, DOWN, STARTING, OUT_OF_SERVICE or UNKNOWN.");
         }
         EurekaRegistration known = registry.find(key);
         if (known == null) {
@@ -343,7 +343,7 @@ public final class EurekaApi implements Handler {
         EurekaRegistration changed =
                 RegistrationReader.withMetadata(known, more, request.party().maySetTags());
         registry.requireRoom(changed);
-        registry.change(SiteNames.check(node.catalog(), changed));
+        registry.change(ReservedSiteNames.check(node.catalog(), changed));
         return OK;
     }
 
@@ -354,8 +354,8 @@ public final class EurekaApi implements Handler {
         return notFound();
     }
 
-    private static Refusal belongsToMember() {
-        return new Refusal(
+    private static HttpStatusException belongsToMember() {
+        return new HttpStatusException(
                 403, "This instance belongs to a member of the cluster. Change it there.");
     }
 }

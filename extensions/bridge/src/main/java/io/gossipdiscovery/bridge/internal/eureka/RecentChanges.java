@@ -1,7 +1,7 @@
 package io.gossipdiscovery.bridge.internal.eureka;
 
-import io.gossipdiscovery.bridge.internal.eureka.Documents.Action;
-import io.gossipdiscovery.bridge.internal.registry.Capacity;
+import io.gossipdiscovery.bridge.internal.eureka.EurekaResponseWriter.Action;
+import io.gossipdiscovery.bridge.internal.registry.InstanceQuota;
 import io.gossipdiscovery.bridge.internal.runtime.FairLimit;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.model.Instance;
@@ -43,7 +43,7 @@ final class RecentChanges {
     private final Map<Object, Change> deleted = new LinkedHashMap<>();
 
     /** At the limit, the party with the most deletions loses its oldest one. */
-    private final FairLimit<Object> deletions = new FairLimit<>(Capacity.TOTAL, deleted::remove);
+    private final FairLimit<Object> deletions = new FairLimit<>(InstanceQuota.TOTAL, deleted::remove);
 
     /** Takes the latest list. */
     void update(List<Listed> all, long nowNanos) {
@@ -65,7 +65,7 @@ final class RecentChanges {
                     Instance instance = last.listed.entry.instance();
                     deleted.put(key, new Change(last.listed, Action.DELETED, nowNanos));
                     deletions.put(
-                            Capacity.partyOf(instance), key, Math.round(Capacity.sizeOf(instance)));
+                            InstanceQuota.partyOf(instance), key, Math.round(InstanceQuota.sizeOf(instance)));
                 });
     }
 

@@ -1,10 +1,10 @@
 package io.gossipdiscovery.bridge.internal.eureka;
 
-import io.gossipdiscovery.bridge.internal.http.Refusal;
+import io.gossipdiscovery.bridge.internal.http.HttpStatusException;
 import io.gossipdiscovery.bridge.internal.runtime.RateLimit;
 import io.gossipdiscovery.internal.shared.BackgroundLog;
 import io.gossipdiscovery.internal.shared.LruMap;
-import io.gossipdiscovery.internal.shared.Printable;
+import io.gossipdiscovery.internal.shared.TextSanitizer;
 
 import org.slf4j.Logger;
 
@@ -26,14 +26,14 @@ final class RefusalLog {
     /** A party that invents names causes 100 lines at once, and then one a minute. */
     private final RateLimit lines = new RateLimit(1.0 / 60, 100);
 
-    void refused(String party, String service, Refusal refusal, long nowNanos) {
+    void refused(String party, String service, HttpStatusException refusal, long nowNanos) {
         if (!lines.isExceeded(party, nowNanos) && logged.put(party + " " + service, true) == null) {
             lines.spend(party, 1, nowNanos);
             log.warn(
                     "The bridge has refused a registration of {} by {}. {} Further refusals of this application are only counted.",
                     service,
                     party,
-                    Printable.escape(String.valueOf(refusal.getMessage())));
+                    TextSanitizer.escape(String.valueOf(refusal.getMessage())));
         }
     }
 }

@@ -5,7 +5,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 
-import io.gossipdiscovery.bridge.internal.consul.Tags;
+import io.gossipdiscovery.bridge.internal.consul.ConsulTags;
 import io.gossipdiscovery.bridge.internal.registry.EurekaField;
 import io.gossipdiscovery.bridge.internal.registry.EurekaRegistration;
 import io.gossipdiscovery.model.Instance;
@@ -98,7 +98,7 @@ public final class RegistrationReader {
         String app = required(json, "app");
         String host = required(json, "hostName");
         String id = text(json, "instanceId", readDataCenter(json, fields, host));
-        Instance.Key key = CatalogNames.key(app, id);
+        Instance.Key key = NameSanitizer.key(app, id);
         Instance instance;
         try {
             instance = Instance.of(key.service(), key.id(), host, 0);
@@ -121,7 +121,7 @@ public final class RegistrationReader {
      */
     static EurekaRegistration withMetadata(
             EurekaRegistration registration, Map<String, String> more, boolean maySetTags) {
-        Map<String, String> all = Documents.metadataOf(registration);
+        Map<String, String> all = EurekaResponseWriter.metadataOf(registration);
         all.putAll(more);
         all.remove("@class"); // Java's mark of an empty map
         Map<String, String> shared = new TreeMap<>();
@@ -129,7 +129,7 @@ public final class RegistrationReader {
         all.forEach(
                 (name, value) -> {
                     if (shared.size() < MAX_SHARED_ENTRIES
-                            && (maySetTags || !Tags.isTag(name))
+                            && (maySetTags || !ConsulTags.isTag(name))
                             && canHave(registration.instance(), name, value)) {
                         shared.put(name, value);
                     } else {

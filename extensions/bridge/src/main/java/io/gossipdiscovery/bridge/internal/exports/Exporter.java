@@ -1,17 +1,17 @@
 package io.gossipdiscovery.bridge.internal.exports;
 
 import io.gossipdiscovery.bridge.internal.access.TlsFiles;
-import io.gossipdiscovery.bridge.internal.http.Handler;
-import io.gossipdiscovery.bridge.internal.http.Refusal;
+import io.gossipdiscovery.bridge.internal.http.RequestHandler;
+import io.gossipdiscovery.bridge.internal.http.HttpStatusException;
 import io.gossipdiscovery.bridge.internal.http.Request;
 import io.gossipdiscovery.bridge.internal.http.Response;
-import io.gossipdiscovery.bridge.internal.link.Answer;
+import io.gossipdiscovery.bridge.internal.link.PollResponse;
 import io.gossipdiscovery.bridge.internal.link.InstanceGroups;
 import io.gossipdiscovery.bridge.internal.link.LinkCipher;
 import io.gossipdiscovery.bridge.internal.link.LinkContext;
 import io.gossipdiscovery.bridge.internal.link.LinkCounters.Count;
 import io.gossipdiscovery.bridge.internal.link.LinkKeys;
-import io.gossipdiscovery.bridge.internal.link.Poll;
+import io.gossipdiscovery.bridge.internal.link.PollRequest;
 import io.gossipdiscovery.bridge.internal.link.PollFailure;
 import io.gossipdiscovery.internal.shared.LruMap;
 import io.gossipdiscovery.model.Subscription;
@@ -25,7 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** Answers the polls of all other sites, at any path. Used on the event loop. */
-public final class Exporter implements Handler {
+public final class Exporter implements RequestHandler {
     /** Maximum number of sessions of one link. At the limit, the one not seen lately is dropped. */
     private static final int MAX_SESSIONS = 256;
 
@@ -34,8 +34,8 @@ public final class Exporter implements Handler {
 
     private final LinkContext context;
     private final List<Peer> peers;
-    private Exports exports;
-    private final ClusterKnowledge knowledge;
+    private ExportedServices exports;
+    private final ExportReadiness knowledge;
 
     private static final class Peer {
         final LinkKeys keys;
@@ -51,12 +51,12 @@ public final class Exporter implements Handler {
     private static final class Session {
         long number = Long.MIN_VALUE;
 
-        /** The {@link ClusterKnowledge#period} in which the importer got all it has from here. */
+        /** The {@link ExportReadiness#period} in which the importer got all it has from here. */
         OptionalLong agreedIn = OptionalLong.empty();
     }
 
     /** A poll that has no answer yet. */
-    private record Open(Peer peer, Poll poll, long sinceNanos, CompletableFuture<Response> answer) {
+    private record Open(Peer peer, PollRequest poll, long sinceNanos, CompletableFuture<Response> answer) {
         @Override
         public boolean equals(Object other) {
             return this == other;
@@ -71,9 +71,9 @@ public final class Exporter implements Handler {
     public Exporter(LinkContext context, List<LinkKeys> keys) {
         this.context = context;
         peers = keys.stream().map(Peer::new).toList();
-        exports = new Exports(context.config(), context.weight().percent());
+        exports = new ExportedServices(context.config(), context.weight().percent());
         knowledge =
-                new ClusterKnowledge(
+                new ExportReadiness(
                         context.node(),
                         context.config().links().stream()
                                 .flatMap(it -> it.exports().stream())
@@ -85,7 +85,7 @@ public final class Exporter implements Handler {
         knowledge.isReady(nowNanos);
         int weight = context.weight().percent();
         if (weight != exports.weight()) {
-            exports = new Exports(context.config(), weight);
+            exports = new ExportedServices(context.config(), weight);
             catalogChanged();
         }
     }
@@ -104,7 +104,7 @@ public final class Exporter implements Handler {
             return CompletableFuture.completedFuture(Response.text(200, "Ready."));
         }
         if (!request.method().equals("POST")) {
-            throw new Refusal(405, "This port serves only GET and POST.");
+            throw new HttpStatusException(405, "This port serves only GET and POST.");
         }
         Open open = open(request.body());
         String site = open.peer.keys.link().site();
@@ -118,7 +118,7 @@ public final class Exporter implements Handler {
         return answer;
     }
 
-    /** Answers an encrypted poll, at once or when there is news. Throws a {@link Refusal}. */
+    /** Answers an encrypted poll, at once or when there is news. Throws a {@link HttpStatusException}. */
     public CompletableFuture<Response> poll(byte[] message) {
         return poll(open(message));
     }
@@ -140,7 +140,7 @@ public final class Exporter implements Handler {
                 LinkCipher cipher = peer.keys.ciphers().theirPolls();
                 if (cipher.knowsSecretOf(message)) {
                     try {
-                        Poll poll = Poll.read(cipher.decrypt(message));
+                        PollRequest poll = PollRequest.read(cipher.decrypt(message));
                         return new Open(
                                 peer,
                                 poll,
@@ -194,7 +194,7 @@ public final class Exporter implements Handler {
         }
         waiting.add(open);
         Subscription timer =
-                context.scheduler().schedule(Poll.WAIT.toMillis(), () -> answer(open, true));
+                context.scheduler().schedule(PollRequest.WAIT.toMillis(), () -> answer(open, true));
         open.answer.whenComplete(
                 (response, error) -> {
                     waiting.remove(open);
@@ -202,7 +202,7 @@ public final class Exporter implements Handler {
                 });
     }
 
-    private Exports.Export export(Open open) {
+    private ExportedServices.Export export(Open open) {
         return exports.of(context.node().catalog(), open.peer.keys.link(), open.poll.services());
     }
 
@@ -210,14 +210,14 @@ public final class Exporter implements Handler {
     private void answer(Open open, boolean isDue) {
         try {
             long now = context.scheduler().nanoTime();
-            Exports.Export export = export(open); // first, so that the node's state is newer
+            ExportedServices.Export export = export(open); // first, so that the node's state is newer
             checkReady(now);
             if (knowledge.period() - open.sinceNanos > 0) {
                 throw PollFailure.NOT_READY.refusal(); // the node has started again meanwhile
             }
             if (isDue || !export.groups().hash().equals(open.poll.hash())) {
-                Answer answer =
-                        new Answer(
+                PollResponse answer =
+                        new PollResponse(
                                 open.poll.session(),
                                 open.poll.number(),
                                 (int) TimeUnit.NANOSECONDS.toMillis(now - open.sinceNanos),

@@ -51,7 +51,7 @@ public final class AccessCheck {
 
     /**
      * Returns the party that has sent a request, or {@link Party#STRANGER} if the request needs
-     * none. Throws a {@link Refusal} unless the client may read. Call it on the event loop.
+     * none. Throws a {@link HttpStatusException} unless the client may read. Call it on the event loop.
      */
     public Party admit(Request request, long nowNanos) {
         if (request.isHealthCheck()) {
@@ -59,12 +59,12 @@ public final class AccessCheck {
         }
         // Browsers send this header with every request that is not GET or HEAD.
         if (request.head().headers().contains("Origin")) {
-            throw new Refusal(
+            throw new HttpStatusException(
                     403, "Web pages may not use this port: the request has an Origin header.");
         }
         // A page whose own name leads to 127.0.0.1 could read without that header (DNS rebinding).
         if (checksHost && !isLocalName(request.header("Host"))) {
-            throw new Refusal(
+            throw new HttpStatusException(
                     403,
                     "Call this port as localhost or by its IP address, or give the bridge a token file.");
         }
@@ -79,7 +79,7 @@ public final class AccessCheck {
                     address,
                     token.isEmpty() || guesses.isExceeded(address, nowNanos) ? 0 : 1,
                     nowNanos);
-            throw new Refusal(
+            throw new HttpStatusException(
                     401,
                     "Send a token of the bridge's token file: as the password in the URL, as X-Consul-Token or as Bearer.");
         }

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.bridge.internal.http;
 
-import io.gossipdiscovery.bridge.internal.runtime.Guarded;
+import io.gossipdiscovery.bridge.internal.runtime.ThreadFailureGuard;
 import io.gossipdiscovery.internal.shared.LruMap;
 import io.gossipdiscovery.model.Subscription;
 
@@ -74,7 +74,7 @@ final class FairQueue {
      * scheduled one.
      */
     private void scheduleSlice(ScheduledExecutorService loop) {
-        nextSlice = loop.schedule(Guarded.task(() -> runSlice(loop)), 0, TimeUnit.NANOSECONDS);
+        nextSlice = loop.schedule(ThreadFailureGuard.task(() -> runSlice(loop)), 0, TimeUnit.NANOSECONDS);
     }
 
     private void runSlice(ScheduledExecutorService loop) {

@@ -3,7 +3,7 @@ package io.gossipdiscovery.bridge.internal.http;
 import io.gossipdiscovery.bridge.internal.access.Party;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters.Count;
-import io.gossipdiscovery.bridge.internal.runtime.Guarded;
+import io.gossipdiscovery.bridge.internal.runtime.ThreadFailureGuard;
 import io.gossipdiscovery.internal.shared.BackgroundLog;
 import io.gossipdiscovery.model.Subscription;
 import io.netty.buffer.ByteBuf;
@@ -63,7 +63,7 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
      * The estimated heap of a TLS session, and of each byte and line of a request that is being
      * read.
      */
-    private static final int TLS_BYTES = 2 * Connections.CONNECTION_BYTES;
+    private static final int TLS_BYTES = 2 * ConnectionQuotas.CONNECTION_BYTES;
 
     private static final int HEAP_PER_BYTE = 3;
     private static final int HEAP_PER_LINE = 150;
@@ -82,9 +82,9 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
     }
 
     private final Channel channel;
-    private final Handler handler;
+    private final RequestHandler handler;
     private final AccessCheck gate;
-    private final Connections connections;
+    private final ConnectionQuotas connections;
     private final BridgeCounters counters;
 
     private State state = State.IDLE;
@@ -110,9 +110,9 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
 
     public HttpConnection(
             Channel channel,
-            Handler handler,
+            RequestHandler handler,
             AccessCheck gate,
-            Connections connections,
+            ConnectionQuotas connections,
             BridgeCounters counters) {
         this.channel = channel;
         this.handler = handler;
@@ -184,7 +184,7 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
                 Math.max(keptBytes, HEAP_PER_BYTE * requestBytes + HEAP_PER_LINE * requestLines);
         bytes += channel.pipeline().get(SslHandler.class) == null ? 0 : TLS_BYTES;
         if (channel.isOpen()) {
-            connections.open.put(account(), this, 1 + bytes / Connections.CONNECTION_BYTES);
+            connections.open.put(account(), this, 1 + bytes / ConnectionQuotas.CONNECTION_BYTES);
         }
     }
 
@@ -238,7 +238,7 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
         }
         try {
             read(part);
-        } catch (Refusal refusal) {
+        } catch (HttpStatusException refusal) {
             state = State.CLOSING; // the rest of the request may still arrive
 
             if (request != null) {
@@ -251,15 +251,15 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
     private void read(HttpObject part) {
         if (part.decoderResult().isFailure()) {
             throw part.decoderResult().cause() instanceof TooLongFrameException
-                    ? new Refusal(431, "The URL has more than 4 kB, or the headers more than 8 kB.")
-                    : new Refusal(400, "This is no valid HTTP request.");
+                    ? new HttpStatusException(431, "The URL has more than 4 kB, or the headers more than 8 kB.")
+                    : new HttpStatusException(400, "This is no valid HTTP request.");
         }
         if (part instanceof HttpRequest head) {
             request = Request.of(head, channel);
         }
         if (part instanceof HttpContent content) {
             if (body.size() + content.content().readableBytes() > MAX_BODY_BYTES) {
-                throw new Refusal(413, "The body has more than " + MAX_BODY_BYTES + " bytes.");
+                throw new HttpStatusException(413, "The body has more than " + MAX_BODY_BYTES + " bytes.");
             }
             body.writeBytes(ByteBufUtil.getBytes(content.content()));
         }
@@ -294,7 +294,7 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
                 attributeTo(client.name());
             }
             enqueue(() -> handle(complete.with(bytes, client, this::enqueue), isKept));
-        } catch (Refusal refusal) {
+        } catch (HttpStatusException refusal) {
             attributeTo(null);
             handler.refused(complete, refusal);
             enqueue(() -> send(refusal.response(), isKept));
@@ -313,16 +313,16 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
         response.whenComplete(
                 (result, error) -> {
                     if (channel.isActive()) {
-                        Guarded.task(() -> send(error == null ? result : failure(error), isKept))
+                        ThreadFailureGuard.task(() -> send(error == null ? result : failure(error), isKept))
                                 .run();
                     }
                 });
     }
 
     private Response failure(Throwable error) {
-        Guarded.reportIfFatal(error);
+        ThreadFailureGuard.reportIfFatal(error);
         Throwable cause = error instanceof CompletionException ? error.getCause() : error;
-        if (cause instanceof Refusal refusal) {
+        if (cause instanceof HttpStatusException refusal) {
             return refusal.response();
         }
         if (counters.add(Count.HTTP_ERRORS) == 1) {
@@ -421,7 +421,7 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        Guarded.reportIfFatal(cause);
+        ThreadFailureGuard.reportIfFatal(cause);
         if (!(cause instanceof IOException)) { // such as bytes that are not TLS
             counters.add(Count.HTTP_INVALID);
         }

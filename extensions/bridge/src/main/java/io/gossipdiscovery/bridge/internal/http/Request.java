@@ -49,7 +49,7 @@ public record Request(
     /** Maximum number of parameters. A request with more is refused. */
     private static final int MAX_PARAMETERS = 128;
 
-    /** Returns a request without body and rights, or throws a {@link Refusal}. */
+    /** Returns a request without body and rights, or throws a {@link HttpStatusException}. */
     public static Request of(HttpRequest head, Channel connection) {
         try {
             var uri =
@@ -64,10 +64,10 @@ public record Request(
                                                     segment.replace("+", "%2B")))
                             .toList();
             if (uri.parameters().values().stream().mapToInt(List::size).sum() > MAX_PARAMETERS) {
-                throw new Refusal(400, "The URL has more than " + MAX_PARAMETERS + " parameters.");
+                throw new HttpStatusException(400, "The URL has more than " + MAX_PARAMETERS + " parameters.");
             }
             if (path.size() > MAX_SEGMENTS) {
-                throw new Refusal(400, "The path has more than " + MAX_SEGMENTS + " segments.");
+                throw new HttpStatusException(400, "The path has more than " + MAX_SEGMENTS + " segments.");
             }
             return new Request(
                     head,
@@ -78,7 +78,7 @@ public record Request(
                     Runnable::run,
                     connection);
         } catch (IllegalArgumentException e) {
-            throw new Refusal(400, "The URL has a % without two hexadecimal digits.");
+            throw new HttpStatusException(400, "The URL has a % without two hexadecimal digits.");
         }
     }
 

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.bridge.internal.imports;
 
-import io.gossipdiscovery.bridge.internal.registry.Capacity;
+import io.gossipdiscovery.bridge.internal.registry.InstanceQuota;
 import io.gossipdiscovery.model.Instance;
 
 import java.util.ArrayList;
@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Chooses the imports of each link within its share of the node's {@link Capacity}. Not
+ * Chooses the imports of each link within its share of the node's {@link InstanceQuota}. Not
  * thread-safe.
  */
 final class ImportQuota {
@@ -30,7 +30,7 @@ final class ImportQuota {
     record Share(Map<Instance.Key, Instance> imports, List<String> leftOut) {}
 
     private static double sizeOf(Collection<Instance> instances) {
-        return instances.stream().mapToDouble(Capacity::sizeOf).sum();
+        return instances.stream().mapToDouble(InstanceQuota::sizeOf).sum();
     }
 
     /**
@@ -51,8 +51,8 @@ final class ImportQuota {
         double others =
                 sizeOf(held.stream().filter(it -> it.site().isEmpty()).toList())
                         + used.values().stream().mapToDouble(it -> it).sum();
-        double room = Math.max(own, Capacity.shareBeside(others));
-        Map<String, List<Instance>> waiting = fitAlone(services, Capacity.shareBeside(0));
+        double room = Math.max(own, InstanceQuota.shareBeside(others));
+        Map<String, List<Instance>> waiting = fitAlone(services, InstanceQuota.shareBeside(0));
         Map<Instance.Key, Instance> imports = new LinkedHashMap<>();
         Map<String, Long> places =
                 before.stream()

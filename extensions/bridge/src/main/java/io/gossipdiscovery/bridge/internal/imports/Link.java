@@ -1,12 +1,12 @@
 package io.gossipdiscovery.bridge.internal.imports;
 
-import io.gossipdiscovery.bridge.internal.link.Answer;
+import io.gossipdiscovery.bridge.internal.link.PollResponse;
 import io.gossipdiscovery.bridge.internal.link.InstanceGroups;
 import io.gossipdiscovery.bridge.internal.link.LinkContext;
 import io.gossipdiscovery.bridge.internal.link.LinkKeys;
 import io.gossipdiscovery.bridge.internal.link.PollFailure;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings.LinkSettings;
-import io.gossipdiscovery.bridge.internal.runtime.Guarded;
+import io.gossipdiscovery.bridge.internal.runtime.ThreadFailureGuard;
 import io.gossipdiscovery.internal.shared.BackgroundLog;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.model.SiteLink.State;
@@ -33,7 +33,7 @@ public final class Link {
     private final LinkContext context;
     private final LinkSettings config;
     private final SiteImports imports;
-    private final Poller poller;
+    private final SitePoller poller;
 
     /** Null until the first poll. */
     private @Nullable LinkState state;
@@ -46,7 +46,7 @@ public final class Link {
         config = keys.link();
         List<String> wanted = config.wanted();
         imports = new SiteImports(context, config, quota, addresses);
-        poller = new Poller(context, keys, wanted, new Results());
+        poller = new SitePoller(context, keys, wanted, new Results());
         report =
                 new SiteLink(
                         context.config().name(),
@@ -101,11 +101,11 @@ public final class Link {
         guarded(() -> report(State.DISCONNECTED, Duration.ZERO, "link node has stopped"));
     }
 
-    private final class Results implements Poller.Listener {
+    private final class Results implements SitePoller.Listener {
         private int changes;
 
         @Override
-        public Duration answered(Answer answer, InstanceGroups groups, Duration roundTrip) {
+        public Duration answered(PollResponse answer, InstanceGroups groups, Duration roundTrip) {
             LinkState current = state;
             changes = MAX_PAUSED_CHANGES;
             if (current != null) {
@@ -216,7 +216,7 @@ public final class Link {
         } catch (IllegalStateException e) {
             log.debug("The link to {} has no running node", config.site(), e);
         } catch (RuntimeException | OutOfMemoryError e) {
-            Guarded.reportIfFatal(e);
+            ThreadFailureGuard.reportIfFatal(e);
             if (!hasFailed) {
                 log.error("The link to {} has failed, and tries again", config.site(), e);
             }

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.bridge.internal.imports;
 
 import io.gossipdiscovery.bridge.internal.access.TlsFiles;
-import io.gossipdiscovery.bridge.internal.link.Answer;
+import io.gossipdiscovery.bridge.internal.link.PollResponse;
 import io.gossipdiscovery.bridge.internal.link.LinkNetwork;
 import io.gossipdiscovery.bridge.internal.link.LinkNetwork.Listener;
 import io.gossipdiscovery.bridge.internal.link.LinkNetwork.Target;
@@ -221,7 +221,7 @@ final class LinkConnection extends SimpleChannelInboundHandler<HttpObject>
         }
         if (part instanceof HttpContent content) {
             int before = body.size();
-            if (before + content.content().readableBytes() > Answer.MAX_BYTES) {
+            if (before + content.content().readableBytes() > PollResponse.MAX_BYTES) {
                 fail(PollFailure.NO_LINK_PORT);
                 return;
             }

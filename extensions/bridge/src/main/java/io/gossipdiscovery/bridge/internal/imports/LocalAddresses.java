@@ -2,7 +2,7 @@ package io.gossipdiscovery.bridge.internal.imports;
 
 import io.gossipdiscovery.bridge.internal.access.Party;
 import io.gossipdiscovery.bridge.internal.link.SharedMetadata;
-import io.gossipdiscovery.bridge.internal.registry.Capacity;
+import io.gossipdiscovery.bridge.internal.registry.InstanceQuota;
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
 import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.Instance;
@@ -58,7 +58,7 @@ final class LocalAddresses {
                     .map(HeldInstance::instance)
                     .filter(it -> it.site().isEmpty())
                     // A token must not be able to remove an import by registering its address.
-                    .filter(it -> !Party.isToken(Capacity.partyOf(it)))
+                    .filter(it -> !Party.isToken(InstanceQuota.partyOf(it)))
                     .forEach(it -> addresses.addAll(of(it)));
         }
         return addresses;

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.bridge.internal.imports;
 
-import io.gossipdiscovery.bridge.internal.link.Answer;
+import io.gossipdiscovery.bridge.internal.link.PollResponse;
 import io.gossipdiscovery.bridge.internal.link.InstanceGroups;
 import io.gossipdiscovery.bridge.internal.link.LinkContext;
 import io.gossipdiscovery.bridge.internal.link.LinkCounters.Count;
@@ -31,7 +31,7 @@ final class SiteImports {
     private final String site;
     private final List<String> wanted;
     private final List<String> failover;
-    private final ImportCheck check;
+    private final ImportValidator check;
     private final ImportQuota quota;
     private final LocalAddresses localAddresses;
     private final ImportRepair repair;
@@ -65,7 +65,7 @@ final class SiteImports {
         wanted = link.wanted();
         failover = link.failover();
         standby = new StandbyCheck(context.network());
-        check = new ImportCheck(link, node.self().address());
+        check = new ImportValidator(link, node.self().address());
         repair = new ImportRepair(site);
     }
 
@@ -74,7 +74,7 @@ final class SiteImports {
      *
      * @param isFirst whether the link did not work before. All imports are then news
      */
-    int apply(Answer answer, InstanceGroups next, boolean isFirst, long nowNanos) {
+    int apply(PollResponse answer, InstanceGroups next, boolean isFirst, long nowNanos) {
         Set<String> local = localAddresses.all();
         boolean isChanged = isFirst || next != groups || local != addresses;
         int changes = 0;
@@ -93,7 +93,7 @@ final class SiteImports {
         return changes;
     }
 
-    private int update(ImportCheck.Result checked, boolean isFirst) {
+    private int update(ImportValidator.Result checked, boolean isFirst) {
         Map<Instance.Key, Instance> before = imports;
         ImportQuota.Share share =
                 quota.divide(site, checked.services(), before.keySet(), node.held().all());
@@ -189,7 +189,7 @@ final class SiteImports {
     }
 
     /** Returns what is wrong with single services, or an empty string. */
-    String problem(Answer answer) {
+    String problem(PollResponse answer) {
         List<String> all = new ArrayList<>();
         add(all, site + " does not export ", answer.notExported());
         add(all, site + " has more instances than a link carries: ", answer.tooLarge());

@@ -97,7 +97,7 @@ public final class InstanceGroups {
     }
 
     /** Returns the groups that an importer lacks. If the short hashes hide them, returns all. */
-    public Map<Integer, InstanceGroup> missingIn(Poll poll) {
+    public Map<Integer, InstanceGroup> missingIn(PollRequest poll) {
         Map<Integer, InstanceGroup> missing = new TreeMap<>();
         if (!hash.equals(poll.hash())) {
             boolean isHidden = shortHashes().equals(poll.groupHashes());

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.bridge.internal.link;
 
-import io.gossipdiscovery.bridge.internal.http.Refusal;
+import io.gossipdiscovery.bridge.internal.http.HttpStatusException;
 
 import java.nio.charset.StandardCharsets;
 
@@ -53,8 +53,8 @@ public enum PollFailure {
     }
 
     /** Returns what an exporter answers. */
-    public Refusal refusal() {
-        return new Refusal(status, body);
+    public HttpStatusException refusal() {
+        return new HttpStatusException(status, body);
     }
 
     /** Returns the meaning of an answer whose status is not 200. */

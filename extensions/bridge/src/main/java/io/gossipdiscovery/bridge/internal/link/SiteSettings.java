@@ -49,7 +49,7 @@ public record SiteSettings(
             List.of("site", "url", "key-file", "export", "import", "failover");
 
     /** Maximum number of services in one setting, so that a poll has room for those of two. */
-    private static final int MAX_SERVICES = Poll.MAX_SERVICES / 2;
+    private static final int MAX_SERVICES = PollRequest.MAX_SERVICES / 2;
 
     /**
      * The settings of the link to one other site. The names of services are in lower case.

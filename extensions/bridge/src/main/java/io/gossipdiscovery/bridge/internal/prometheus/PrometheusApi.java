@@ -3,8 +3,8 @@ package io.gossipdiscovery.bridge.internal.prometheus;
 import com.google.gson.Gson;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.bridge.internal.http.Handler;
-import io.gossipdiscovery.bridge.internal.http.Refusal;
+import io.gossipdiscovery.bridge.internal.http.RequestHandler;
+import io.gossipdiscovery.bridge.internal.http.HttpStatusException;
 import io.gossipdiscovery.bridge.internal.http.Request;
 import io.gossipdiscovery.bridge.internal.http.Response;
 import io.gossipdiscovery.internal.shared.node.PrometheusTargets;
@@ -19,8 +19,8 @@ import java.util.function.BooleanSupplier;
  *
  * @param others answers all other paths
  */
-public record PrometheusApi(GossipDiscovery node, BooleanSupplier isReady, Handler others)
-        implements Handler {
+public record PrometheusApi(GossipDiscovery node, BooleanSupplier isReady, RequestHandler others)
+        implements RequestHandler {
     @Override
     public CompletableFuture<Response> handle(Request request) {
         if (!request.path().equals(List.of("prometheus"))) {
@@ -32,18 +32,18 @@ public record PrometheusApi(GossipDiscovery node, BooleanSupplier isReady, Handl
                             .withHeader("Allow", "GET, HEAD"));
         }
         if (!Set.of("token").containsAll(request.query().keySet())) {
-            throw new Refusal(
+            throw new HttpStatusException(
                     400, "/prometheus has no parameters: choose targets with relabel_configs.");
         }
         if (!isReady.getAsBoolean()) {
-            throw Refusal.notReady();
+            throw HttpStatusException.notReady();
         }
         return CompletableFuture.completedFuture(
                 Response.json(new Gson().toJson(PrometheusTargets.of(node))));
     }
 
     @Override
-    public void refused(Request request, Refusal refusal) {
+    public void refused(Request request, HttpStatusException refusal) {
         others.refused(request, refusal);
     }
 }

@@ -4,11 +4,11 @@ import com.google.gson.JsonObject;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.config.Api;
-import io.gossipdiscovery.bridge.internal.http.Handler;
-import io.gossipdiscovery.bridge.internal.http.Refusal;
+import io.gossipdiscovery.bridge.internal.http.RequestHandler;
+import io.gossipdiscovery.bridge.internal.http.HttpStatusException;
 import io.gossipdiscovery.bridge.internal.http.Request;
 import io.gossipdiscovery.bridge.internal.http.Response;
-import io.gossipdiscovery.bridge.internal.registry.Capacity;
+import io.gossipdiscovery.bridge.internal.registry.InstanceQuota;
 import io.gossipdiscovery.bridge.internal.registry.ClusterRegistrations;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
@@ -36,8 +36,8 @@ public record StatusApi(
         BridgeContext context,
         BooleanSupplier isReady,
         Supplier<Map<String, Long>> linkCounters,
-        Handler others)
-        implements Handler {
+        RequestHandler others)
+        implements RequestHandler {
 
     @Override
     public CompletableFuture<Response> handle(Request request) {
@@ -84,14 +84,14 @@ public record StatusApi(
 
     private String metrics() {
         GossipDiscovery node = context.node();
-        Samples out = new Samples(node.cluster());
+        PrometheusTextWriter out = new PrometheusTextWriter(node.cluster());
         context.counters()
                 .snapshot()
                 .forEach((name, count) -> out.add("bridge_" + name + "_total", count));
         linkCounters.get().forEach((name, count) -> out.add("links_" + name + "_total", count));
         out.add("bridge_ready", isReady.getAsBoolean() ? 1 : 0);
-        out.add("bridge_capacity", Capacity.TOTAL);
-        new Capacity()
+        out.add("bridge_capacity", InstanceQuota.TOTAL);
+        new InstanceQuota()
                 .usage(ClusterRegistrations.withClients(ClusterNode.of(node)))
                 .forEach((party, used) -> out.add("bridge_capacity_used", used, "party", party));
         out.add("encryption", isUnprotected() ? 1 : 0, "status", "unprotected");
@@ -121,7 +121,7 @@ public record StatusApi(
     }
 
     @Override
-    public void refused(Request request, Refusal refusal) {
+    public void refused(Request request, HttpStatusException refusal) {
         others.refused(request, refusal);
     }
 }

@@ -2,7 +2,7 @@ package io.gossipdiscovery.bridge.internal.readiness;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.config.Api;
-import io.gossipdiscovery.bridge.internal.http.Refusal;
+import io.gossipdiscovery.bridge.internal.http.HttpStatusException;
 import io.gossipdiscovery.bridge.internal.registry.ClusterRegistrations;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
@@ -70,10 +70,10 @@ public final class ReadinessTracker {
         return isReady;
     }
 
-    /** Throws a {@link Refusal} that says how long to wait, unless the bridge is ready. */
+    /** Throws a {@link HttpStatusException} that says how long to wait, unless the bridge is ready. */
     public void checkReady() {
         if (!isReady()) {
-            throw new Refusal(503, facts().explain(age()));
+            throw new HttpStatusException(503, facts().explain(age()));
         }
     }
 

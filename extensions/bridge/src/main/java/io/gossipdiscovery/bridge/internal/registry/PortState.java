@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What the probes of one client's port have shown. {@link PortVerdicts} decides whether to believe
+ * What the probes of one client's port have shown. {@link PortProbeEvaluator} decides whether to believe
  * a failure.
  *
  * <p>A failure counts only after a probe has worked. The bridge may be unable to reach a client

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.bridge.internal.registry;
 
 import io.gossipdiscovery.bridge.internal.access.ServicePatterns;
-import io.gossipdiscovery.bridge.internal.http.Refusal;
+import io.gossipdiscovery.bridge.internal.http.HttpStatusException;
 import io.gossipdiscovery.bridge.internal.registry.PortState.Verdict;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters.Count;
@@ -40,7 +40,7 @@ import java.util.stream.Stream;
  * missing heartbeats and failed probes are only one observer's doubt, which makes an instance a
  * last resort that each node checks for itself. Only a request withdraws the copies of all bridges.
  *
- * <p>If the node cannot hold an instance, a method throws a {@link Refusal} and changes nothing.
+ * <p>If the node cannot hold an instance, a method throws a {@link HttpStatusException} and changes nothing.
  */
 public final class Registry {
 
@@ -56,17 +56,17 @@ public final class Registry {
 
     /** The latest keys that lost their address to another one, up to the capacity. */
     private final Set<Instance.Key> replaced =
-            Collections.newSetFromMap(new LruMap<>(Capacity.TOTAL));
+            Collections.newSetFromMap(new LruMap<>(InstanceQuota.TOTAL));
 
     /**
      * The leases that the node does not hold. At the limit, one is forgotten, and its client
      * registers again.
      */
-    private final FairLimit<Instance.Key> unlisted = new FairLimit<>(Capacity.TOTAL, this::forget);
+    private final FairLimit<Instance.Key> unlisted = new FairLimit<>(InstanceQuota.TOTAL, this::forget);
 
-    private final Capacity capacity = new Capacity();
+    private final InstanceQuota capacity = new InstanceQuota();
 
-    private final PortVerdicts verdicts;
+    private final PortProbeEvaluator verdicts;
 
     /** Whether self-preservation keeps leases from expiring. */
     private boolean isPreserving;
@@ -87,7 +87,7 @@ public final class Registry {
         this.counters = counters;
         this.notProbed = notProbed;
         this.probeNow = probeNow;
-        verdicts = new PortVerdicts(leases.values(), probeNow);
+        verdicts = new PortProbeEvaluator(leases.values(), probeNow);
         cluster = new ClusterRegistrations(node);
         clock = new LeaseClock(nowNanos);
     }
@@ -207,18 +207,18 @@ public final class Registry {
         return capacity.fullParty(ClusterRegistrations.withClients(node));
     }
 
-    /** Throws a {@link Refusal} if a registration would make its party grow beyond its share. */
+    /** Throws a {@link HttpStatusException} if a registration would make its party grow beyond its share. */
     public void requireRoom(EurekaRegistration registration) {
         Instance next = registration.pack();
-        String party = Capacity.partyOf(next);
+        String party = InstanceQuota.partyOf(next);
         Collection<Instance> all = ClusterRegistrations.withClients(node);
         double growth =
-                Capacity.sizeOf(next)
+                InstanceQuota.sizeOf(next)
                         - all.stream()
                                 .filter(it -> it.key().equals(next.key()))
-                                .mapToDouble(Capacity::sizeOf)
+                                .mapToDouble(InstanceQuota::sizeOf)
                                 .sum();
-        if (growth > 0 && growth > Capacity.roomOf(party, capacity.usage(all))) {
+        if (growth > 0 && growth > InstanceQuota.roomOf(party, capacity.usage(all))) {
 
             throw full(party + " has used up its share of the capacity");
         }
@@ -354,7 +354,7 @@ public final class Registry {
         if (lease.isListed() || lease.isEnded) {
             unlisted.remove(it.key());
         } else {
-            unlisted.put(Capacity.partyOf(it), it.key(), Math.round(Capacity.sizeOf(it)));
+            unlisted.put(InstanceQuota.partyOf(it), it.key(), Math.round(InstanceQuota.sizeOf(it)));
         }
     }
 
@@ -539,19 +539,19 @@ public final class Registry {
         } catch (IllegalArgumentException e) {
             throw full(String.valueOf(e.getMessage()));
         } catch (IllegalStateException e) {
-            throw new Refusal(503, "This bridge is stopping.");
+            throw new HttpStatusException(503, "This bridge is stopping.");
         }
     }
 
-    private Refusal full(String reason) {
+    private HttpStatusException full(String reason) {
         counters.add(Count.EUREKA_FULL);
-        return new Refusal(503, "This bridge is full: " + reason + ".");
+        return new HttpStatusException(503, "This bridge is full: " + reason + ".");
     }
 
     private static void ifPossible(Runnable change) {
         try {
             change.run();
-        } catch (Refusal e) {
+        } catch (HttpStatusException e) {
             // The bridge is stopping, or has counted that it is full.
         }
     }

@@ -3,7 +3,7 @@ package io.gossipdiscovery.bridge.internal.consul;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.gossipdiscovery.bridge.internal.http.Connections;
+import io.gossipdiscovery.bridge.internal.http.ConnectionQuotas;
 import io.gossipdiscovery.bridge.internal.http.Response;
 import io.gossipdiscovery.bridge.internal.runtime.ServedNode;
 import io.gossipdiscovery.model.Instance;
@@ -130,8 +130,8 @@ class BlockingQueryTest {
     @Test
     void indexesDifferBetweenBridgesAndGrowIfTheClockGoesBack() {
         long now = 4_000_000_000_000L; // in the year 2096
-        Snapshots one = new Snapshots(now, 1);
-        Snapshots other = new Snapshots(now, 2);
+        SnapshotCache one = new SnapshotCache(now, 1);
+        SnapshotCache other = new SnapshotCache(now, 2);
         one.update(bridge.node.catalog(), Optional.empty(), now);
         other.update(bridge.node.catalog(), Optional.empty(), now);
         long index = one.get("orders").index;
@@ -163,7 +163,7 @@ class BlockingQueryTest {
     @Test
     void fiveThousandQueriesWaitWithoutThreadsAndShareOneAnswer() throws Exception {
         assumeTrue(
-                Connections.Limits.standard().connections() > 6000, "needs more file descriptors");
+                ConnectionQuotas.Limits.standard().connections() > 6000, "needs more file descriptors");
         long index = index(bridge.get(ORDERS));
         Set<Thread> before = Thread.getAllStackTraces().keySet();
         List<Socket> sockets = new ArrayList<>();

@@ -190,6 +190,6 @@ class ConsulApiTest {
         "999999999999999999h,PT10M"
     })
     void theWaitIsWrittenAsInGo(String text, Duration expected) {
-        assertThat(Query.maxWait(text)).isEqualTo(expected);
+        assertThat(ConsulQuery.maxWait(text)).isEqualTo(expected);
     }
 }

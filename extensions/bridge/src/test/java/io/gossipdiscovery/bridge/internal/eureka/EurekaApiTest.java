@@ -219,7 +219,7 @@ class EurekaApiTest {
         JsonObject huge = ONE.deepCopy();
         huge.addProperty("padding", "x".repeat(1 << 20));
 
-        assertThatThrownBy(new OldServer(oldServer(huge))::read).hasMessageContaining("256 KiB");
+        assertThatThrownBy(new EurekaServerClient(oldServer(huge))::read).hasMessageContaining("256 KiB");
     }
 
     @Test
@@ -391,8 +391,8 @@ class EurekaApiTest {
         await().until(bridge::isReady);
         assertThat(send(bridge, "GET instances/one", "").json("instance")).isEqualTo(ONE);
         assertThat(authorization).isEqualTo("Basic bWU6c2VjcmV0");
-        assertThat(new OldServer(server).toString()).doesNotContain("secret");
-        assertThat(new OldServer(server).read().problems())
+        assertThat(new EurekaServerClient(server).toString()).doesNotContain("secret");
+        assertThat(new EurekaServerClient(server).read().problems())
                 .singleElement()
                 .asString()
                 .contains("ORDER_SERVICE");

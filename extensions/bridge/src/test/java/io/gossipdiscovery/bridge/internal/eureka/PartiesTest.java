@@ -9,7 +9,7 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.Bridge;
 import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
-import io.gossipdiscovery.bridge.internal.consul.Tags;
+import io.gossipdiscovery.bridge.internal.consul.ConsulTags;
 import io.gossipdiscovery.bridge.internal.registry.Nodes;
 import io.gossipdiscovery.internal.shared.BackgroundLog;
 import io.gossipdiscovery.model.Instance;
@@ -80,7 +80,7 @@ class PartiesTest {
         send(STOCK, "PUT apps/stock/id-1/metadata?tag.1=x", "");
 
         assertThat(node.held().all())
-                .extracting(Tags::of)
+                .extracting(ConsulTags::of)
                 .containsExactly(List.of("traefik.enable=true"), List.of());
     }
 

@@ -37,9 +37,9 @@ class HttpConnectionTest {
     private final BridgeCounters counters = new BridgeCounters();
     private final List<Request> handled = new ArrayList<>();
     private final CompletableFuture<Response> later = new CompletableFuture<>();
-    private final Connections connections =
-            new Connections(
-                    new Connections.Limits(
+    private final ConnectionQuotas connections =
+            new ConnectionQuotas(
+                    new ConnectionQuotas.Limits(
                             4,
                             2,
                             1500,
@@ -251,7 +251,7 @@ class HttpConnectionTest {
 
     private CompletableFuture<Response> handle(Request request) {
         if (request.path().contains("refused")) {
-            throw new Refusal(403, "No key.");
+            throw new HttpStatusException(403, "No key.");
         }
         if (gate == AccessCheck.KEY_IN_BODY && request.method().equals("POST")) {
             request.identifyParty("link-us");

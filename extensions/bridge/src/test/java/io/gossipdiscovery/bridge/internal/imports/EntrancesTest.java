@@ -129,8 +129,8 @@ class EntrancesTest {
         var link =
                 new LinkSettings(
                         "us", Path.of("key"), List.of(), List.of(), List.of("orders"), List.of());
-        ImportCheck.Result imported =
-                new ImportCheck(link, node.self().address())
+        ImportValidator.Result imported =
+                new ImportValidator(link, node.self().address())
                         .check(
                                 InstanceGroups.of(List.of(new InstanceGroups.Entry(instance))),
                                 Set.of());

@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.access.ServicePatterns;
-import io.gossipdiscovery.bridge.internal.http.Refusal;
+import io.gossipdiscovery.bridge.internal.http.HttpStatusException;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
 import io.gossipdiscovery.catalog.CatalogEntry;
@@ -471,7 +471,7 @@ class RegistryTest {
                             }
                         })
                 .isInstanceOfSatisfying(
-                        Refusal.class, it -> assertThat(it.response().status()).isEqualTo(503));
+                        HttpStatusException.class, it -> assertThat(it.response().status()).isEqualTo(503));
         int count = a.held().size();
         assertThat(a.registry.renew(client("i" + count, 0).key(), 0)).isNotNull();
         assertThat(a.registry.renew(client("i" + (count + 1), 0).key(), 0)).isNull();

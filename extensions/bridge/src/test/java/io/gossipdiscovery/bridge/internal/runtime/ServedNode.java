@@ -4,8 +4,8 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
 import io.gossipdiscovery.bridge.internal.http.AccessCheck;
-import io.gossipdiscovery.bridge.internal.http.Connections;
-import io.gossipdiscovery.bridge.internal.http.Handler;
+import io.gossipdiscovery.bridge.internal.http.ConnectionQuotas;
+import io.gossipdiscovery.bridge.internal.http.RequestHandler;
 import io.gossipdiscovery.bridge.internal.http.HttpConnection;
 import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.shared.node.NodeAccess;
@@ -45,8 +45,8 @@ public final class ServedNode implements AutoCloseable {
             new BridgeContext(node, BridgeConfig.create(), thread.next(), new BridgeCounters());
     private InetSocketAddress http;
 
-    public InetSocketAddress serve(Handler handler) {
-        Connections all = new Connections(Connections.Limits.standard());
+    public InetSocketAddress serve(RequestHandler handler) {
+        ConnectionQuotas all = new ConnectionQuotas(ConnectionQuotas.Limits.standard());
         http =
                 ServerPorts.listen(
                         Api.CONSUL,

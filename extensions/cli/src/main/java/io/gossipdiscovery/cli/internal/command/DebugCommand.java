@@ -3,7 +3,7 @@ package io.gossipdiscovery.cli.internal.command;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.ClusterView;
-import io.gossipdiscovery.cli.internal.RecentlyEnded;
+import io.gossipdiscovery.cli.internal.RecentlyEndedInstances;
 import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
@@ -68,7 +68,7 @@ final class DebugCommand extends ClusterCommand {
     private static Map<String, Answer> collect(ClusterClient cluster)
             throws ClusterClient.NoAnswerException, InterruptedException {
         ClusterView view = cluster.view();
-        RecentlyEnded recentlyEnded = RecentlyEnded.of(cluster, view);
+        RecentlyEndedInstances recentlyEnded = RecentlyEndedInstances.of(cluster, view);
         Map<String, Answer> parts = new LinkedHashMap<>();
         parts.put("command line", Answer.of(about(cluster.config())));
         parts.put("members known to " + view.node(), MembersCommand.list(view, recentlyEnded));

@@ -4,7 +4,7 @@ import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.ClusterView;
-import io.gossipdiscovery.cli.internal.RecentlyEnded;
+import io.gossipdiscovery.cli.internal.RecentlyEndedInstances;
 import io.gossipdiscovery.cli.internal.Table;
 import io.gossipdiscovery.internal.shared.SimilarNames;
 import io.gossipdiscovery.internal.shared.diagnostics.EndedInstance;
@@ -44,7 +44,7 @@ final class ExplainCommand extends ClusterCommand {
     @Override
     Answer ask(ClusterClient cluster) throws ClusterClient.NoAnswerException, InterruptedException {
         ClusterView view = cluster.view();
-        RecentlyEnded recentlyEnded = RecentlyEnded.of(cluster, view);
+        RecentlyEndedInstances recentlyEnded = RecentlyEndedInstances.of(cluster, view);
         SortedSet<String> services = recentlyEnded.services(view);
         if (services.contains(subject)) {
             String service = services.tailSet(subject).first();
@@ -100,7 +100,7 @@ final class ExplainCommand extends ClusterCommand {
         return new Answer(called.startsWith("yes"), table.data(), text);
     }
 
-    private static List<String> ids(ClusterView view, RecentlyEnded recentlyEnded) {
+    private static List<String> ids(ClusterView view, RecentlyEndedInstances recentlyEnded) {
         return Stream.concat(
                         view.members().stream().flatMap(member -> member.instances().stream()),
                         recentlyEnded.instances().stream().map(EndedInstance::instance))
@@ -113,16 +113,16 @@ final class ExplainCommand extends ClusterCommand {
         Address address = ended.node().address();
         List<String> text = new ArrayList<>();
         text.add(
-                "%s (%s) %s".formatted(ended.instance().name(), address, RecentlyEnded.how(ended)));
+                "%s (%s) %s".formatted(ended.instance().name(), address, RecentlyEndedInstances.how(ended)));
         view.find(address.toString())
                 .filter(it -> it.status().isLive() && it.id().address().equals(address))
                 .ifPresent(it -> text.add(it.name() + " has its address now"));
         Map<Address, Optional<MemberDetails>> reports =
                 new TreeMap<>(reports(cluster, view, address));
-        reports.replaceAll((node, report) -> report.map(it -> RecentlyEnded.only(ended, it)));
+        reports.replaceAll((node, report) -> report.map(it -> RecentlyEndedInstances.only(ended, it)));
         Table table = new Table("node", "status", "history");
         reports.forEach(
-                (node, it) -> table.add(node.toString(), RecentlyEnded.status(ended), history(it)));
+                (node, it) -> table.add(node.toString(), RecentlyEndedInstances.status(ended), history(it)));
         text.addAll(longestHistory(reports).orElse(List.of()));
         return new Answer(false, table.data(), text);
     }

@@ -9,7 +9,7 @@ import io.gossipdiscovery.cli.internal.command.ClusterCommand.Answer;
 import io.gossipdiscovery.cli.internal.node.AgentCommand;
 import io.gossipdiscovery.cli.internal.node.RunCommand;
 import io.gossipdiscovery.cli.internal.node.SharedOptions;
-import io.gossipdiscovery.internal.shared.Printable;
+import io.gossipdiscovery.internal.shared.TextSanitizer;
 import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.model.Address;
 
@@ -206,7 +206,7 @@ public final class Gossip implements Callable<Integer>, SharedOptions {
 
     private static void printError(CommandLine command, String message) {
         String text = KEY.matcher(message).replaceAll("(a key)");
-        command.getErr().println(Printable.escape(PASSWORD.matcher(text).replaceAll("//")));
+        command.getErr().println(TextSanitizer.escape(PASSWORD.matcher(text).replaceAll("//")));
     }
 
     /** Returns the cluster that the options name. */
@@ -256,8 +256,8 @@ public final class Gossip implements Callable<Integer>, SharedOptions {
      */
     String format(Answer answer) {
         return isJson
-                ? Printable.escape(JSON.toJson(answer.data()))
-                : String.join("\n", answer.text().stream().map(Printable::escape).toList());
+                ? TextSanitizer.escape(JSON.toJson(answer.data()))
+                : String.join("\n", answer.text().stream().map(TextSanitizer::escape).toList());
     }
 
     /** Prints an answer. On a terminal, problems are red. */

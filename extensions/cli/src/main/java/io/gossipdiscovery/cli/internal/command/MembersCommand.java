@@ -3,7 +3,7 @@ package io.gossipdiscovery.cli.internal.command;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.ClusterView;
-import io.gossipdiscovery.cli.internal.RecentlyEnded;
+import io.gossipdiscovery.cli.internal.RecentlyEndedInstances;
 import io.gossipdiscovery.cli.internal.Table;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
@@ -27,10 +27,10 @@ final class MembersCommand extends ClusterCommand {
     @Override
     Answer ask(ClusterClient cluster) throws ClusterClient.NoAnswerException, InterruptedException {
         ClusterView view = cluster.view();
-        return list(view, RecentlyEnded.of(cluster, view));
+        return list(view, RecentlyEndedInstances.of(cluster, view));
     }
 
-    static Answer list(ClusterView view, RecentlyEnded recentlyEnded) {
+    static Answer list(ClusterView view, RecentlyEndedInstances recentlyEnded) {
         Table table = new Table("node", "status", "instances", "zone", "started", "problems");
         List<Site> sites = view.catalog().sites();
         view.members().stream()
@@ -60,7 +60,7 @@ final class MembersCommand extends ClusterCommand {
 
     /** A node removes its instances before it leaves, so their names come from the past. */
     private static List<String> names(
-            Member member, RecentlyEnded recentlyEnded, List<Site> sites) {
+            Member member, RecentlyEndedInstances recentlyEnded, List<Site> sites) {
         boolean isNameless = !member.status().isLive() && member.instances().isEmpty();
         List<Instance> instances =
                 isNameless ? recentlyEnded.ofNode(member.id()) : member.instances();

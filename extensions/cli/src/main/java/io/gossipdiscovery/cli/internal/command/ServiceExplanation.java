@@ -3,7 +3,7 @@ package io.gossipdiscovery.cli.internal.command;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.ClusterView;
-import io.gossipdiscovery.cli.internal.RecentlyEnded;
+import io.gossipdiscovery.cli.internal.RecentlyEndedInstances;
 import io.gossipdiscovery.cli.internal.Table;
 import io.gossipdiscovery.cli.internal.command.ClusterCommand.Answer;
 import io.gossipdiscovery.internal.shared.diagnostics.EndedInstance;
@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 final class ServiceExplanation {
     private final String service;
     private final ClusterView view;
-    private final RecentlyEnded recentlyEnded;
+    private final RecentlyEndedInstances recentlyEnded;
 
     /** For each node that answered, the instances that it would call and that reply to it. */
     private final SortedMap<Address, List<CatalogEntry>> routes;
@@ -34,7 +34,7 @@ final class ServiceExplanation {
     private final List<Instance> unreachable;
 
     ServiceExplanation(
-            ClusterClient cluster, ClusterView view, RecentlyEnded recentlyEnded, String service)
+            ClusterClient cluster, ClusterView view, RecentlyEndedInstances recentlyEnded, String service)
             throws InterruptedException {
         this.service = service;
         this.view = view;

@@ -4,7 +4,7 @@ import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.ClusterView;
-import io.gossipdiscovery.cli.internal.RecentlyEnded;
+import io.gossipdiscovery.cli.internal.RecentlyEndedInstances;
 import io.gossipdiscovery.cli.internal.Table;
 import io.gossipdiscovery.internal.shared.diagnostics.EndedInstance;
 import io.gossipdiscovery.internal.shared.node.ClientView;
@@ -46,7 +46,7 @@ final class ServicesCommand extends ClusterCommand {
     @Override
     Answer ask(ClusterClient cluster) throws ClusterClient.NoAnswerException, InterruptedException {
         ClusterView view = cluster.view();
-        RecentlyEnded recentlyEnded = RecentlyEnded.of(cluster, view);
+        RecentlyEndedInstances recentlyEnded = RecentlyEndedInstances.of(cluster, view);
         Catalog catalog = view.catalog();
         SortedSet<String> known = recentlyEnded.services(view);
         if (service.isEmpty()) {
@@ -64,7 +64,7 @@ final class ServicesCommand extends ClusterCommand {
 
     /** Lists the services that run in this site or did so, and no instances of other sites. */
     static Answer listAll(
-            Catalog catalog, RecentlyEnded recentlyEnded, Collection<String> services) {
+            Catalog catalog, RecentlyEndedInstances recentlyEnded, Collection<String> services) {
         List<String> own = new ArrayList<>();
         for (String service : services) {
             if (catalog.all(service).stream().anyMatch(it -> it.site().isEmpty())
@@ -84,7 +84,7 @@ final class ServicesCommand extends ClusterCommand {
     /** Lists the instances. The answer is yes if no service is down. */
     private static Answer list(
             Catalog catalog,
-            RecentlyEnded recentlyEnded,
+            RecentlyEndedInstances recentlyEnded,
             Collection<String> services,
             boolean withRemote) {
         Table table = table(catalog, recentlyEnded, services, withRemote);
@@ -105,7 +105,7 @@ final class ServicesCommand extends ClusterCommand {
      */
     static Table table(
             Catalog catalog,
-            RecentlyEnded recentlyEnded,
+            RecentlyEndedInstances recentlyEnded,
             Collection<String> services,
             boolean withRemote) {
         Table table =
@@ -131,8 +131,8 @@ final class ServicesCommand extends ClusterCommand {
                             service,
                             it.instance(),
                             it.node().address().toString(),
-                            RecentlyEnded.status(it),
-                            "no: it " + RecentlyEnded.how(it));
+                            RecentlyEndedInstances.status(it),
+                            "no: it " + RecentlyEndedInstances.how(it));
                 }
             }
         }

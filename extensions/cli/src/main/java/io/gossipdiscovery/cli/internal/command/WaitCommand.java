@@ -3,7 +3,7 @@ package io.gossipdiscovery.cli.internal.command;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.ClusterView;
-import io.gossipdiscovery.cli.internal.RecentlyEnded;
+import io.gossipdiscovery.cli.internal.RecentlyEndedInstances;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.routing.Router;
@@ -110,7 +110,7 @@ final class WaitCommand extends ClusterCommand {
             }
         }
         if (isLast && !byCount.isEmpty() && views.values().stream().noneMatch(this::knowsService)) {
-            SortedSet<String> known = RecentlyEnded.of(cluster, first).services(first);
+            SortedSet<String> known = RecentlyEndedInstances.of(cluster, first).services(first);
             text.add(
                     known.contains(service)
                             ? "No node knows an instance of "

@@ -233,7 +233,7 @@ public final class AgentCommand implements Callable<Integer> {
 
     private void serve(GossipDiscovery node, BridgeConfig config, Optional<SiteSettings> sites)
             throws InterruptedException {
-        List<FixedService> fixed = fixedServices(node);
+        List<FixedAddressService> fixed = fixedServices(node);
         CountDownLatch stopped = new CountDownLatch(1);
         Signals.handle(signal -> stopped.countDown(), "TERM", "INT", "HUP");
         // One thread for each service, so that a silent one delays no other.
@@ -249,7 +249,7 @@ public final class AgentCommand implements Callable<Integer> {
                             : RunningBridge.start(
                                     node, config, links == null ? Map::of : links::counters);
             FatalErrors.endProcess();
-            SmallHeap.keep();
+            HeapShrinker.keep();
             stopped.await();
         } finally {
             if (links != null) {
@@ -263,11 +263,11 @@ public final class AgentCommand implements Callable<Integer> {
         }
     }
 
-    private List<FixedService> fixedServices(GossipDiscovery node) {
+    private List<FixedAddressService> fixedServices(GossipDiscovery node) {
         Map<String, Integer> needed = new HashMap<>();
         minInstances.forEach((name, number) -> needed.put(name.toLowerCase(Locale.ROOT), number));
-        List<FixedService> fixed =
-                services.stream().map(it -> new FixedService(node, it, needed)).toList();
+        List<FixedAddressService> fixed =
+                services.stream().map(it -> new FixedAddressService(node, it, needed)).toList();
         fixed.forEach(it -> needed.remove(it.instance().service()));
         if (!needed.isEmpty()) {
             throw new IllegalArgumentException(
@@ -279,21 +279,21 @@ public final class AgentCommand implements Callable<Integer> {
     /** Waits up to 2 s for the first results, so that the bridge does not deny these services. */
     private static void startProbes(
             GossipDiscovery node,
-            List<FixedService> fixed,
+            List<FixedAddressService> fixed,
             ServicePatterns trusted,
             ScheduledExecutorService probes)
             throws InterruptedException {
-        Set<FixedService> unchecked = ConcurrentHashMap.newKeySet();
+        Set<FixedAddressService> unchecked = ConcurrentHashMap.newKeySet();
         unchecked.addAll(fixed);
         CountDownLatch listed = new CountDownLatch(1);
         Runnable look =
                 () -> {
-                    if (unchecked.isEmpty() && fixed.stream().noneMatch(FixedService::isOnItsWay)) {
+                    if (unchecked.isEmpty() && fixed.stream().noneMatch(FixedAddressService::isOnItsWay)) {
                         listed.countDown();
                     }
                 };
         Subscription watch = node.watch(catalog -> look.run());
-        for (FixedService service : fixed) {
+        for (FixedAddressService service : fixed) {
             if (trusted.matches(service.instance().service())) {
                 service.forbidProbes();
             }
@@ -309,7 +309,7 @@ public final class AgentCommand implements Callable<Integer> {
         watch.close();
     }
 
-    private static void check(FixedService service, boolean isProbed) {
+    private static void check(FixedAddressService service, boolean isProbed) {
         try {
             if (isProbed) {
                 service.probe();

@@ -32,7 +32,7 @@ final class ProgramRegistration {
     private final GossipDiscovery node;
     private final Instance instance;
     private final Address server;
-    private final @Nullable HealthPath health;
+    private final @Nullable HttpHealthCheck health;
 
     private InstanceStatus status = InstanceStatus.STARTING;
     private volatile boolean isStopped;
@@ -48,7 +48,7 @@ final class ProgramRegistration {
      * @param server where the program listens on this machine
      */
     ProgramRegistration(
-            GossipDiscovery node, Instance instance, Address server, @Nullable HealthPath health) {
+            GossipDiscovery node, Instance instance, Address server, @Nullable HttpHealthCheck health) {
         this.node = node;
         this.instance = instance;
         this.server = server;
@@ -84,7 +84,7 @@ final class ProgramRegistration {
             if (probe.result() == TcpProbe.Result.ACCEPTED) {
                 hasAccepted = true;
                 up();
-                probe.awaitServer(HealthPath.ANSWER_MILLIS);
+                probe.awaitServer(HttpHealthCheck.ANSWER_MILLIS);
             } else if (probe.result() == TcpProbe.Result.REFUSED) {
                 refused();
             }
@@ -92,7 +92,7 @@ final class ProgramRegistration {
         }
     }
 
-    private void checkHealth(HealthPath path) {
+    private void checkHealth(HttpHealthCheck path) {
         try {
             int answer = path.ask();
             hasAccepted = true;

@@ -199,13 +199,13 @@ public final class RunCommand implements Callable<Integer> {
     private int run(GossipDiscovery node) throws InterruptedException {
         Instance instance = instance(node);
         Address server = server(instance.host());
-        HealthPath path = health.isEmpty() ? null : new HealthPath(server, isSecure, health);
+        HttpHealthCheck path = health.isEmpty() ? null : new HttpHealthCheck(server, isSecure, health);
         if (TcpProbe.once(server.host(), port) != TcpProbe.Result.REFUSED) {
             throw new IllegalArgumentException(
                     "Another program listens at " + server + ". Stop it, or change --port.");
         }
-        Program program =
-                new Program(
+        ProgramRunner program =
+                new ProgramRunner(
                         new ProgramRegistration(node, instance, server, path),
                         seconds("--drain", drain),
                         killAfter == null ? null : seconds("--kill-after", killAfter));
@@ -220,7 +220,7 @@ public final class RunCommand implements Callable<Integer> {
                         .toList();
         child.environment().keySet().removeIf(name -> name.startsWith(ClusterClient.KEY_VARIABLE));
         child.environment().values().removeIf(value -> keys.stream().anyMatch(value::contains));
-        SmallHeap.keep();
+        HeapShrinker.keep();
         return program.run(child);
     }
 

@@ -6,7 +6,7 @@ import com.google.gson.JsonParser;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.cli.internal.RecentlyEnded;
+import io.gossipdiscovery.cli.internal.RecentlyEndedInstances;
 import io.gossipdiscovery.cli.internal.command.ClusterCommand.Answer;
 import io.gossipdiscovery.cli.internal.command.TestCluster.Result;
 import io.gossipdiscovery.internal.catalog.MemberCatalog;
@@ -116,7 +116,7 @@ class OutageTest {
                                 member(3, "stock", MemberStatus.SUSPECT)));
 
         Answer answer =
-                ServicesCommand.listAll(catalog, new RecentlyEnded(List.of()), catalog.services());
+                ServicesCommand.listAll(catalog, new RecentlyEndedInstances(List.of()), catalog.services());
 
         assertThat(answer.isYes()).isFalse();
         assertThat(answer.text())

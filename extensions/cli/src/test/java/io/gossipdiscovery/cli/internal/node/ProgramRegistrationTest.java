@@ -55,7 +55,7 @@ class ProgramRegistrationTest {
         node.close();
     }
 
-    private ProgramRegistration register(HealthPath path) {
+    private ProgramRegistration register(HttpHealthCheck path) {
         return new ProgramRegistration(
                 node, Instance.of("a", "a-1", address.host(), address.port()), address, path);
     }
@@ -77,7 +77,7 @@ class ProgramRegistrationTest {
 
     @Test
     void theStatusFollowsTheHealthPathUntilTheDrain() {
-        ProgramRegistration registration = register(new HealthPath(address, false, "/healthz"));
+        ProgramRegistration registration = register(new HttpHealthCheck(address, false, "/healthz"));
 
         assertThat(check(registration, 503)).isEqualTo(STARTING);
         assertThat(check(registration, 204)).isEqualTo(UP);

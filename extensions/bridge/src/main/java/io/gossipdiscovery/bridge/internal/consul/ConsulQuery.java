@@ -1,0 +1,133 @@
+package io.gossipdiscovery.bridge.internal.consul;
+
+import io.gossipdiscovery.bridge.internal.http.HttpStatusException;
+import io.gossipdiscovery.bridge.internal.http.Request;
+import io.gossipdiscovery.bridge.internal.runtime.Datacenters;
+import io.gossipdiscovery.model.ServiceName;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * The parameters of a request.
+ *
+ * @param index the index of the client's last answer, or 0
+ * @param maxWait how long the answer may wait for another index
+ * @param tags in lower case. An instance needs all of them
+ * @param site the only site to list. Empty for the instances that get calls, wherever they run
+ */
+record ConsulQuery(long index, Duration maxWait, Set<String> tags, boolean onlyPassing, String site) {
+    private static final Duration DEFAULT_WAIT = Duration.ofMinutes(5);
+
+    /** Maximum time that an answer waits, as in Consul. A longer time is cut. */
+    private static final Duration MAX_WAIT = Duration.ofMinutes(10);
+
+    /**
+     * The parameters with which Consul would list fewer or other instances. Ignoring them would
+     * send calls to instances that the client has excluded. All other unknown parameters are
+     * ignored.
+     */
+    private static final Set<String> UNSUPPORTED =
+            Set.of("filter", "node-meta", "ns", "partition", "peer", "sameness-group");
+
+    private static final Pattern TIME =
+            Pattern.compile("(\\d{1,18}(?:\\.\\d{1,18})?)(ns|us|µs|ms|s|m|h)");
+    private static final Map<String, Double> NANOS =
+            Map.of("ns", 1.0, "us", 1e3, "µs", 1e3, "ms", 1e6, "s", 1e9, "m", 60e9, "h", 3600e9);
+
+    /**
+     * Reads the parameters, or throws a {@link HttpStatusException}.
+     *
+     * @param more the parameters that only this route has
+     */
+    static ConsulQuery of(Request request, Datacenters datacenters, Set<String> more) {
+        request.query().forEach((name, values) -> values.forEach(it -> check(name, it)));
+        for (String header : List.of("X-Consul-Namespace", "X-Consul-Partition")) {
+            if (!request.header(header).isEmpty()) {
+                throw new HttpStatusException(
+                        400, "This bridge does not support " + header + ": leave it out.");
+            }
+        }
+        return new ConsulQuery(
+                index(request.parameter("index")),
+                maxWait(request.parameter("wait")),
+                request.query().getOrDefault("tag", List.of()).stream()
+                        .filter(tag -> !tag.isEmpty() && more.contains("tag"))
+                        .map(tag -> tag.toLowerCase(Locale.ROOT))
+                        .collect(Collectors.toSet()),
+                more.contains("passing") && onlyPassing(request.parameter("passing")),
+                site(request, datacenters));
+    }
+
+    private static String site(Request request, Datacenters datacenters) {
+        String first = "";
+        for (String asked : request.query().getOrDefault("dc", List.of())) {
+            String site = asked.isEmpty() ? "" : datacenters.siteOf(asked.toLowerCase(Locale.ROOT));
+            if (site == null) {
+                throw new HttpStatusException(500, "No path to datacenter"); // clients know Consul's words
+            }
+            first = first.isEmpty() ? site : first;
+        }
+        return first;
+    }
+
+    /** Returns the name of the snapshot that has a service, or all services, in the asked site. */
+    String snapshot(String name) {
+        return site.isEmpty() ? name : ServiceName.inSite(name, site);
+    }
+
+    private static void check(String name, String value) {
+        if (UNSUPPORTED.contains(name) && !value.isEmpty()) {
+            throw new HttpStatusException(
+                    400,
+                    "This bridge does not support the parameter '" + name + "': leave it out.");
+        }
+    }
+
+    private static long index(@Nullable String text) {
+        try {
+            return text == null || text.isEmpty() ? 0 : Long.parseUnsignedLong(text);
+        } catch (NumberFormatException e) {
+            throw new HttpStatusException(400, "Invalid index: send the X-Consul-Index of the last answer.");
+        }
+    }
+
+    /** Reads a duration as Go writes it, such as {@code 1m30s}. */
+    static Duration maxWait(@Nullable String text) {
+        if (text == null || text.equals("0")) {
+            return DEFAULT_WAIT;
+        }
+        double nanos = 0;
+        Matcher part = TIME.matcher(text);
+        for (int at = 0; at < text.length(); at = part.end()) {
+            if (!part.region(at, text.length()).lookingAt()) {
+                throw new HttpStatusException(400, "Invalid wait time: write one such as 500ms, 30s or 5m.");
+            }
+            nanos += Double.parseDouble(part.group(1)) * NANOS.getOrDefault(part.group(2), 0.0);
+        }
+        return nanos == 0
+                ? DEFAULT_WAIT
+                : Duration.ofNanos(Math.min((long) nanos, MAX_WAIT.toNanos()));
+    }
+
+    private static boolean onlyPassing(@Nullable String text) {
+        return switch (text == null ? "false" : text.toLowerCase(Locale.ROOT)) {
+            case "", "1", "t", "true" -> true;
+            case "0", "f", "false" -> false;
+            default -> throw new HttpStatusException(400, "Invalid value for ?passing: write true or false.");
+        };
+    }
+
+    boolean matches(ConsulEntry entry) {
+        return (!onlyPassing || entry.isPassing())
+                && tags.stream().allMatch(tag -> ConsulTags.has(entry.tags(), tag));
+    }
+}

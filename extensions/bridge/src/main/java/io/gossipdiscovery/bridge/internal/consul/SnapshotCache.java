@@ -1,0 +1,173 @@
+package io.gossipdiscovery.bridge.internal.consul;
+
+import io.gossipdiscovery.bridge.internal.runtime.ServiceAliases;
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.Site;
+import io.gossipdiscovery.internal.shared.LruMap;
+import io.gossipdiscovery.model.ServiceName;
+import io.gossipdiscovery.routing.Route;
+import io.gossipdiscovery.routing.Router;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Gives each service an index that grows when the service changes.
+ *
+ * <p>An index is the time in milliseconds, followed by ten bits that differ between bridges. So it
+ * also grows across a restart, and a client that comes from another bridge does not wait with an
+ * outdated list. It stays below 2^53, the limit of JavaScript's numbers.
+ */
+final class SnapshotCache {
+    /**
+     * Stands for all listed services. With a site at its end, it stands for all of that site. No
+     * service has such a name.
+     */
+    static final String ALL = "";
+
+    /**
+     * Maximum number of ended services whose index is kept. At the limit, the least recently used
+     * one gets the first index.
+     */
+    private static final int MAX_ENDED = 4096;
+
+    private static final int BRIDGE_BITS = 10;
+
+    /** {@code lists} has the names of the snapshots of all services that include this one. */
+    private record Service(Route route, IndexedSnapshot snapshot, Set<String> lists) {}
+
+    private record Source(String name, Route route, Set<String> lists) {}
+
+    private final Router router = Router.create();
+    private final Router here = router.withoutFailover();
+    private final ServiceAliases tags = new ServiceAliases(ConsulTags::of);
+    private final Map<String, IndexedSnapshot> lists = new HashMap<>();
+
+    /** The indexes of ended services, and of the snapshots of all services. */
+    private final Map<String, Long> ended = new LruMap<>(MAX_ENDED);
+
+    private final long firstIndex;
+    private Map<String, Service> services = new HashMap<>();
+    private long catalogVersion = -1;
+    private long index;
+
+    SnapshotCache(long nowMillis, int random) {
+        firstIndex = (Math.max(1, nowMillis) << BRIDGE_BITS) + (random & (1 << BRIDGE_BITS) - 1);
+        index = firstIndex;
+    }
+
+    /**
+     * Reads a catalog, and returns the names whose index has grown.
+     *
+     * @param home the name of this site
+     */
+    Set<String> update(Catalog catalog, Optional<String> home, long nowMillis) {
+        if (catalog.version() == catalogVersion) {
+            return Set.of();
+        }
+        catalogVersion = catalog.version();
+        tags.update(catalog);
+        long next = index + (Math.max(1, nowMillis - (index >> BRIDGE_BITS)) << BRIDGE_BITS);
+        Set<String> changed = new HashSet<>();
+        Set<String> changedLists = new HashSet<>();
+        Map<String, Service> latest = new TreeMap<>();
+        for (Source source : sources(catalog, home)) {
+            String key = source.name.toLowerCase(Locale.ROOT);
+            if (latest.containsKey(key)) {
+                continue;
+            }
+            Service old = services.remove(key);
+            Service service = next(old, source, next);
+            latest.put(key, service);
+            if (service.snapshot.index == next) {
+                changed.add(key);
+                changedLists.addAll(service.lists);
+                changedLists.addAll(old == null ? Set.of() : old.lists);
+                ended.remove(key);
+            }
+        }
+        services.forEach(
+                (key, service) -> {
+                    changed.add(key);
+                    changedLists.addAll(service.lists);
+                    ended.put(key, next);
+                });
+        services = latest;
+        for (String list : changedLists) {
+            lists.remove(list);
+            ended.put(list, next);
+        }
+        changed.addAll(changedLists);
+        index = changed.isEmpty() ? index : next;
+        return changed;
+    }
+
+    /** Returns each name that a client can ask for: also the unlisted ones, and those with home. */
+    private List<Source> sources(Catalog catalog, Optional<String> home) {
+        List<Source> all = new ArrayList<>();
+        Set<String> listed = new LinkedHashSet<>(catalog.services());
+        for (Site site : catalog.sites()) {
+            String list = ServiceName.inSite(ALL, site.name());
+            for (String name : site.services()) {
+                Set<String> in = listed.remove(name) ? Set.of(ALL, list) : Set.of(list);
+                all.add(new Source(name, router.route(catalog, name), in));
+            }
+        }
+        listed.forEach(name -> all.add(new Source(name, router.route(catalog, name), Set.of(ALL))));
+        if (home.isPresent()) {
+            Set<String> in = Set.of(ServiceName.inSite(ALL, home.get()));
+            for (String name : listed) {
+                all.add(
+                        new Source(
+                                ServiceName.inSite(name, home.get()),
+                                here.route(catalog, name),
+                                in));
+            }
+        }
+        return all;
+    }
+
+    private Service next(@Nullable Service old, Source source, long index) {
+        boolean isInSameLists = old != null && old.lists.equals(source.lists);
+        if (old != null && isInSameLists && old.route == source.route) {
+            return old;
+        }
+        List<ConsulEntry> entries = ConsulEntry.list(source.name, source.route, tags);
+        if (old != null && isInSameLists && old.snapshot.entries.equals(entries)) {
+            return new Service(source.route, old.snapshot, source.lists);
+        }
+        return new Service(source.route, new IndexedSnapshot(index, entries), source.lists);
+    }
+
+    /** Returns the snapshot of a name in lower case, or of {@link #ALL}. */
+    IndexedSnapshot get(String name) {
+        Service service = services.get(name);
+        IndexedSnapshot known = service == null ? lists.get(name) : service.snapshot;
+        if (known != null) {
+            return known;
+        }
+        boolean isList = name.equals(ALL) || name.startsWith(ServiceName.inSite(ALL, ""));
+        List<ConsulEntry> entries =
+                !isList
+                        ? List.of()
+                        : services.values().stream()
+                                .filter(it -> it.lists.contains(name))
+                                .flatMap(it -> it.snapshot.entries.stream())
+                                .toList();
+        IndexedSnapshot made = new IndexedSnapshot(ended.getOrDefault(name, firstIndex), entries);
+        if (!entries.isEmpty()) {
+            lists.put(name, made);
+        }
+        return made;
+    }
+}

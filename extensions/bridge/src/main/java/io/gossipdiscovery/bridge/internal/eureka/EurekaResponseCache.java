@@ -1,0 +1,319 @@
+package io.gossipdiscovery.bridge.internal.eureka;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.bridge.internal.eureka.EurekaResponseWriter.Action;
+import io.gossipdiscovery.bridge.internal.eureka.RecentChanges.Listed;
+import io.gossipdiscovery.bridge.internal.http.HttpStatusException;
+import io.gossipdiscovery.bridge.internal.http.Response;
+import io.gossipdiscovery.bridge.internal.registry.EurekaField;
+import io.gossipdiscovery.bridge.internal.registry.EurekaRegistration;
+import io.gossipdiscovery.bridge.internal.registry.HostNameCache;
+import io.gossipdiscovery.bridge.internal.runtime.RemoteInstances;
+import io.gossipdiscovery.bridge.internal.runtime.ServiceAliases;
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.PortStatus;
+import io.gossipdiscovery.internal.shared.node.ClientView;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.routing.Route;
+import io.gossipdiscovery.routing.Router;
+import io.netty.util.NetUtil;
+
+import org.jspecify.annotations.Nullable;
+
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** Answers the requests that read, and keeps the answers until the catalog changes. */
+final class EurekaResponseCache {
+    /** Maximum size of the kept answers. At the limit, all are dropped. */
+    private static final int MAX_KEPT_BYTES = 8 << 20;
+
+    /**
+     * Answers are kept in spite of changes for this multiple of the time that they took to write.
+     * So a large catalog that changes all the time leaves the thread free for heartbeats.
+     */
+    private static final int REST_FACTOR = 5;
+
+    private static final long MAX_REST_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private record Key(String kind, String name, EurekaResponseWriter format) {}
+
+    private final GossipDiscovery node;
+    private final HostNameCache names;
+    private final Router router = Router.create();
+    private final Map<Key, Response> kept = new HashMap<>();
+    private final Map<EurekaField, ServiceAliases> vips =
+            Map.of(
+                    EurekaField.VIP,
+                    vipsIn(EurekaField.VIP),
+                    EurekaField.SECURE_VIP,
+                    vipsIn(EurekaField.SECURE_VIP));
+    private final RecentChanges changes = new RecentChanges();
+    private @Nullable Catalog compared;
+    private Catalog catalog;
+    private long namesVersion;
+    private long keptBytes;
+    private long sinceNanos;
+    private long workNanos;
+
+    /** Changes with the contents, and differs between bridges. */
+    private long edition = ThreadLocalRandom.current().nextLong();
+
+    EurekaResponseCache(GossipDiscovery node, HostNameCache names) {
+        this.node = node;
+        this.names = names;
+        catalog = node.catalog();
+    }
+
+    private static ServiceAliases vipsIn(EurekaField field) {
+        return new ServiceAliases(it -> EurekaRegistration.unpack(it).vips(field));
+    }
+
+    /** Call it after each change of the catalog. */
+    void remember(Catalog latest) {
+        vips.values().forEach(it -> it.update(latest));
+    }
+
+    Response all(EurekaResponseWriter format) {
+        return keep(
+                new Key("apps", "", format), () -> select(format, catalog.services(), any -> true));
+    }
+
+    /**
+     * Answers with the recent changes, and a hash that cannot match. So a client that checks the
+     * hash also fetches the whole list. Eureka's own hash only counts statuses, and would not show
+     * that an instance was replaced. Python's client skips a delta that it has seen, so the hash
+     * changes with the contents.
+     */
+    Response delta(EurekaResponseWriter format) {
+        refresh();
+        List<RecentChanges.Change> recent = changes.list(System.nanoTime());
+        // While the catalog stays the same, the list changes only by losing its oldest entries.
+        return keptAnswer(
+                new Key("delta", String.valueOf(recent.size()), format),
+                () -> delta(recent, format));
+    }
+
+    private Response delta(List<RecentChanges.Change> recent, EurekaResponseWriter format) {
+        Map<String, List<EurekaRegistration>> applications =
+                new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        Map<EurekaRegistration, Action> actions = new IdentityHashMap<>();
+        for (RecentChanges.Change change : recent) {
+            EurekaRegistration it = describe(change.listed());
+            applications
+                    .computeIfAbsent(change.listed().service(), any -> new ArrayList<>())
+                    .add(it);
+            actions.put(it, change.action());
+        }
+        return format.applications(
+                applications.values(),
+                "FULL_" + Long.toHexString(edition) + "_",
+                it -> actions.getOrDefault(it, Action.ADDED));
+    }
+
+    Response vip(EurekaField field, String vip, EurekaResponseWriter format) {
+        Predicate<EurekaRegistration> hasVip =
+                it -> Arrays.stream(it.get(field).split(",")).anyMatch(vip::equalsIgnoreCase);
+        return keep(
+                new Key(field.name(), vip, format),
+                () ->
+                        select(
+                                format,
+                                ReservedSiteNames.hasSite(catalog, vip) ? List.of(vip) : catalog.services(),
+                                hasVip));
+    }
+
+    Response application(String service, EurekaResponseWriter format) {
+        return keep(
+                new Key("app", service, format),
+                () -> {
+                    List<EurekaRegistration> instances = instances(catalog, service, any -> true);
+                    if (instances.isEmpty()) {
+                        throw new HttpStatusException(404, "This application has no instances.");
+                    }
+                    return format.application(instances);
+                });
+    }
+
+    /** Returns an instance of one service, or of any if that is null. */
+    @Nullable EurekaRegistration instance(@Nullable String service, String id) {
+        Catalog latest = node.catalog();
+        for (String name : service == null ? latest.services() : List.of(service)) {
+            List<EurekaRegistration> found =
+                    instances(latest, name, it -> ClientView.of(name, it).id().equals(id));
+            if (!found.isEmpty()) {
+                return found.get(0);
+            }
+        }
+        return null;
+    }
+
+    /**
+     * Takes the latest catalog. Call it regularly, because a client of another bridge may ask for
+     * the delta at any time.
+     */
+    void refresh() {
+        long start = System.nanoTime();
+        boolean isOld = catalog != node.catalog() || namesVersion != names.version();
+        boolean isRested = start - sinceNanos >= Math.min(MAX_REST_NANOS, REST_FACTOR * workNanos);
+        if (isOld && (workNanos == 0 || isRested) || keptBytes > MAX_KEPT_BYTES) {
+            catalog = node.catalog();
+            namesVersion = names.version();
+            edition++;
+            kept.clear();
+            keptBytes = 0;
+            workNanos = 0;
+        }
+        if (compared != catalog) {
+            compared = catalog;
+            changes.update(
+                    catalog.services().stream()
+                            .flatMap(it -> listed(catalog, it).stream())
+                            .toList(),
+                    start);
+        }
+    }
+
+    private Response keep(Key key, Supplier<Response> write) {
+        refresh();
+        return keptAnswer(key, write);
+    }
+
+    private Response keptAnswer(Key key, Supplier<Response> write) {
+        long start = System.nanoTime();
+        Response response = kept.get(key);
+        if (response == null) {
+            response = write.get();
+            kept.put(key, response);
+            keptBytes += response.body().length + 2L * key.name.length() + 500;
+            sinceNanos = workNanos == 0 ? start : sinceNanos;
+            workNanos += System.nanoTime() - start;
+        }
+        return response;
+    }
+
+    private Response select(
+            EurekaResponseWriter format, List<String> services, Predicate<EurekaRegistration> filter) {
+        List<List<EurekaRegistration>> applications = new ArrayList<>();
+        Map<String, Integer> statuses = new TreeMap<>();
+        for (String service : services) {
+            List<EurekaRegistration> instances =
+                    instances(catalog, service, any -> true).stream().filter(filter).toList();
+            if (!instances.isEmpty()) {
+                applications.add(instances);
+            }
+            instances.forEach(it -> statuses.merge(it.instance().status().name(), 1, Integer::sum));
+        }
+        StringBuilder hash = new StringBuilder();
+        statuses.forEach((status, count) -> hash.append(status + "_" + count + "_"));
+        return format.applications(applications, hash.toString());
+    }
+
+    private List<EurekaRegistration> instances(
+            Catalog from, String service, Predicate<Instance> filter) {
+        return listed(from, service).stream()
+                .filter(it -> filter.test(it.entry().instance()))
+                .map(this::describe)
+                .toList();
+    }
+
+    /**
+     * Returns the instances that get calls as UP, and the other live ones with another status. A
+     * member whose gossip has failed stays UP while it answers, and so does a client without a
+     * port, because Eureka would list them so.
+     */
+    private List<Listed> listed(Catalog from, String service) {
+        remember(from);
+        Route route = router.route(from, service.toLowerCase(Locale.ROOT));
+        List<Listed> all = new ArrayList<>();
+        route.entries().forEach(it -> all.add(new Listed(service, it, InstanceStatus.UP)));
+        route.leftOut()
+                .forEach(
+                        (entry, reason) -> {
+                            boolean staysUp =
+                                    entry.isHeld()
+                                            ? reason == Route.Reason.NO_PORT
+                                            : from.portChecks().get(entry.instance())
+                                                    == PortStatus.ANSWERING;
+                            if (entry.isUp() && staysUp) {
+                                all.add(new Listed(service, entry, InstanceStatus.UP));
+                            } else if (reason != Route.Reason.DEAD
+                                    && reason != Route.Reason.UNREACHABLE) {
+                                all.add(
+                                        new Listed(
+                                                service, entry, notUp(entry.instance().status())));
+                            }
+                        });
+        return all;
+    }
+
+    private static InstanceStatus notUp(InstanceStatus status) {
+        return switch (status) {
+            case UP -> InstanceStatus.DOWN;
+            case DRAINING -> InstanceStatus.OUT_OF_SERVICE;
+            default -> status;
+        };
+    }
+
+    /** Gives an instance the name that the client has asked for, such as {@code orders--east}. */
+    private EurekaRegistration named(String service, CatalogEntry entry, EurekaRegistration it) {
+        if (!service.equalsIgnoreCase(it.instance().service())) {
+            try {
+                return new EurekaRegistration(it.instance().withService(service), it.fields())
+                        .with(EurekaField.ORIGINAL_APP, "")
+                        .with(EurekaField.VIP, service)
+                        .with(EurekaField.SECURE_VIP, service);
+            } catch (IllegalArgumentException e) {
+                throw new HttpStatusException(404, "This name is too long.");
+            }
+        }
+        if (entry.site().isEmpty()) {
+            return it;
+        }
+        // With the VIP addresses of its own site, an import would get calls that are meant for
+        // here.
+        EurekaRegistration remote = it;
+        for (Map.Entry<EurekaField, ServiceAliases> field : vips.entrySet()) {
+            List<String> inherited = field.getValue().of(service, entry);
+            remote =
+                    remote.with(
+                            field.getKey(),
+                            inherited.isEmpty()
+                                    ? it.instance().service()
+                                    : String.join(",", inherited));
+        }
+        return remote;
+    }
+
+    private EurekaRegistration describe(Listed listed) {
+        String service = listed.service();
+        CatalogEntry entry = listed.entry();
+        EurekaRegistration it =
+                named(
+                        service,
+                        entry,
+                        EurekaRegistration.unpack(
+                                        RemoteInstances.shown(service, entry.instance())
+                                                .withStatus(listed.status()))
+                                .withAllowedAddresses(node.self().address()));
+        if (EurekaRegistration.isMarked(entry)) {
+            return it;
+        }
+        // Some clients drop an instance whose ipAddr is a name.
+        InetAddress address = names.address(entry.instance().host());
+        return address == null ? it : it.with(EurekaField.IP, NetUtil.toAddressString(address));
+    }
+}

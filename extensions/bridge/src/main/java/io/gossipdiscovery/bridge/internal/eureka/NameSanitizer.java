@@ -1,0 +1,52 @@
+package io.gossipdiscovery.bridge.internal.eureka;
+
+import io.gossipdiscovery.model.Instance;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import java.util.UUID;
+
+/**
+ * Gives the names of Eureka's clients a form that the catalog accepts. Eureka allows any text, so a
+ * name that the catalog would refuse is replaced by a similar one that ends in its hash.
+ */
+final class NameSanitizer {
+
+    /** The number of characters that a replacement keeps of the original. */
+    private static final int KEPT_CHARACTERS = 64;
+
+    private NameSanitizer() {}
+
+    /**
+     * Returns the service of an application. Names that are equal in upper case are one application
+     * in Eureka.
+     */
+    static String service(String app) {
+        String name = app.toUpperCase(Locale.ROOT).toLowerCase(Locale.ROOT);
+        return isValid(name, "id") ? name : replacement(name);
+    }
+
+    static String id(String id) {
+        return isValid("service", id) ? id : replacement(id);
+    }
+
+    static Instance.Key key(String app, String id) {
+        return new Instance.Key(service(app), id(id));
+    }
+
+    private static boolean isValid(String service, String id) {
+        try {
+            new Instance.Key(service, id);
+            return true;
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    private static String replacement(String name) {
+        String start = name.substring(0, Math.min(name.length(), KEPT_CHARACTERS));
+        return start.replaceAll("^\\W|[^\\w.-]", "_")
+                + "_"
+                + UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,47 @@
+package io.gossipdiscovery.bridge.internal.eureka;
+
+import io.gossipdiscovery.bridge.internal.http.HttpStatusException;
+import io.gossipdiscovery.bridge.internal.registry.EurekaRegistration;
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.internal.shared.node.ClientView;
+import io.gossipdiscovery.model.ServiceName;
+
+import java.util.Optional;
+
+/** Keeps Eureka's clients away from the names and the metadata that belong to link nodes. */
+final class ReservedSiteNames {
+    private ReservedSiteNames() {}
+
+    /** Returns whether a name ends in this site or in a known other one. */
+    static boolean hasSite(Catalog catalog, String name) {
+        return ServiceName.parse(name)
+                .site()
+                .filter(
+                        site ->
+                                catalog.home().equals(Optional.of(site))
+                                        || catalog.sites().stream()
+                                                .anyMatch(it -> it.name().equals(site)))
+                .isPresent();
+    }
+
+    /** Returns why a client cannot have this registration, or empty if it can. */
+    static Optional<String> problem(Catalog catalog, EurekaRegistration it) {
+        if (hasSite(catalog, it.instance().service())
+                || it.vips().stream().anyMatch(vip -> hasSite(catalog, vip))) {
+            return Optional.of("its name or VIP address ends in the name of a site");
+        }
+        return it.instance().metadata().containsKey(ClientView.SITE)
+                ? Optional.of("only link nodes set the metadata " + ClientView.SITE)
+                : Optional.empty();
+    }
+
+    /** Returns the registration, or throws a {@link HttpStatusException}. */
+    static EurekaRegistration check(Catalog catalog, EurekaRegistration registration) {
+        Optional<String> problem = problem(catalog, registration);
+        if (problem.isPresent()) {
+            throw new HttpStatusException(
+                    403, "The bridge does not list this instance: " + problem.get() + ".");
+        }
+        return registration;
+    }
+}

@@ -1,0 +1,143 @@
+package io.gossipdiscovery.bridge.internal.exports;
+
+import io.gossipdiscovery.bridge.internal.readiness.ReadinessTracker;
+import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
+import io.gossipdiscovery.model.HeldInstance;
+import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.model.NodeId;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Decides whether a node knows its cluster well enough to export it. A short list would remove the
+ * imports of the other site, but after an error that site keeps them. Not thread-safe.
+ */
+final class ExportReadiness {
+    private final ClusterNode node;
+    private final List<String> exported;
+
+    /** The id with which the node has learned its cluster, or null while it has not. */
+    private @Nullable NodeId learnedAs;
+
+    private long learnedNanos;
+    private boolean isCutOff;
+    private List<Member> counted = List.of();
+
+    /** The number of instances of each service whose members do not reply. */
+    private Map<String, Long> unseen = Map.of();
+
+    /**
+     * Creates the knowledge of a node that has just started.
+     *
+     * @param exported the services that any link of the node exports
+     */
+    ExportReadiness(ClusterNode node, List<String> exported) {
+        this.node = node;
+        this.exported = exported;
+    }
+
+    /** Looks at the node. Unlike a bridge, it waits for its cluster without a limit. */
+    boolean isReady(long nowNanos) {
+        if (!node.isWorking()
+                || node.isIsolated()
+                || isCutOff()
+                || learnedAs != null && isNew(nowNanos) && isOnIsland()) {
+            learnedAs = null;
+        } else if (!node.self().equals(learnedAs)) {
+            learnedAs = !node.isJoining() && knowsMembers() ? node.self() : null;
+            learnedNanos = nowNanos;
+        }
+        return learnedAs != null;
+    }
+
+    /**
+     * If the last peer has stopped replying, the fault may be this node's own. The other sites then
+     * keep their imports and check them, until a peer replies again.
+     */
+    private boolean isCutOff() {
+        List<Member> peers = node.members().stream().skip(1).toList();
+        if (peers.stream().anyMatch(it -> it.status().isLive() && !it.isUnresponsive())) {
+            isCutOff = false;
+        } else if (peers.stream().anyMatch(it -> it.status() != MemberStatus.LEFT)) {
+            isCutOff = !isSiteOfOneNode();
+        }
+        return isCutOff;
+    }
+
+    private boolean knowsMembers() {
+        List<Member> live = node.members().stream().filter(it -> it.status().isLive()).toList();
+        return live.stream().allMatch(Member::isVisible)
+                && !isOnIsland()
+                && (live.size() > 1 || !node.hasOtherSeeds() || isSiteOfOneNode());
+    }
+
+    /**
+     * Returns whether this node may have found only nodes that have started during the same fault,
+     * such as a wrong key or a firewall. A new peer announces its links a moment after it joins, so
+     * the answer can still change while the node {@link #isNew}.
+     */
+    private boolean isOnIsland() {
+        return !node.self().address().isLoopback()
+                && !exported.isEmpty()
+                && (node.lacksSeed()
+                        || node.members().stream()
+                                .noneMatch(it -> it.status().isLive() && it.links().isEmpty()))
+                && exported.stream().allMatch(it -> node.catalog().all(it).isEmpty());
+    }
+
+    /** On loopback, a node has seeds by default, and no network can cut it off from them. */
+    private boolean isSiteOfOneNode() {
+        return node.self().address().isLoopback()
+                && Stream.concat(
+                                node.members().get(0).instances().stream(),
+                                node.held().all().stream())
+                        .anyMatch(it -> it.site().isEmpty());
+    }
+
+    /**
+     * Returns whether most instances of an export are on members that do not reply. If the cluster
+     * is split, another exporter may see them. At most one of two parts is such a minority.
+     */
+    boolean isInMinority(ExportedServices.Export export) {
+        if (node.members() != counted) {
+            counted = node.members();
+            unseen =
+                    counted.stream()
+                            .filter(it -> it.isSilent() || it.isUnresponsive())
+                            .flatMap(ExportReadiness::runningBeside)
+                            .filter(it -> it.status() == InstanceStatus.UP)
+                            .collect(
+                                    Collectors.groupingBy(
+                                            it -> it.key().service(), Collectors.counting()));
+        }
+        return export.services().stream().mapToLong(it -> unseen.getOrDefault(it, 0L)).sum()
+                > export.callable();
+    }
+
+    private static Stream<Instance> runningBeside(Member member) {
+        return Stream.concat(
+                member.instances().stream(),
+                member.held().stream()
+                        .filter(it -> it.holding() == Holding.BESIDE && !it.isWithdrawn())
+                        .map(HeldInstance::instance));
+    }
+
+    /** Returns whether members may still return: this node or its seed may have been down. */
+    boolean isNew(long nowNanos) {
+        return nowNanos - learnedNanos < ReadinessTracker.REUNION_NANOS;
+    }
+
+    /** Returns a number that changes each time the node learns its cluster again. */
+    long period() {
+        return learnedNanos;
+    }
+}

@@ -1,0 +1,163 @@
+package io.gossipdiscovery.bridge.internal.exports;
+
+import io.gossipdiscovery.bridge.internal.link.Ingress;
+import io.gossipdiscovery.bridge.internal.link.InstanceGroups;
+import io.gossipdiscovery.bridge.internal.link.SharedMetadata;
+import io.gossipdiscovery.bridge.internal.link.SiteSettings;
+import io.gossipdiscovery.bridge.internal.link.SiteSettings.LinkSettings;
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.internal.shared.LruMap;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.model.ServiceName;
+import io.gossipdiscovery.model.SiteLink;
+import io.gossipdiscovery.routing.Route;
+import io.gossipdiscovery.routing.Router;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Decides what other sites get. A service is encoded once for each change, however many sites ask.
+ * Not thread-safe.
+ */
+final class ExportedServices {
+    /** Maximum number of cached exports. At the limit, the one not used lately is dropped. */
+    private static final int MAX_CACHED = 128;
+
+    private final Router router = Router.create().withoutFailover();
+    private final String home;
+    private final int weight;
+    private final @Nullable Ingress ingress;
+    private final Map<String, Service> services = new HashMap<>();
+    private final Map<List<String>, Cached> cache = new LruMap<>(MAX_CACHED);
+
+    /**
+     * What one poll gets. See {@link io.gossipdiscovery.bridge.internal.link.PollResponse}.
+     *
+     * @param services those that are wanted and allowed
+     * @param callable the number of their instances that are no last resort
+     */
+    record Export(
+            InstanceGroups groups,
+            List<String> notExported,
+            List<String> tooLarge,
+            List<String> services,
+            int callable) {}
+
+    private record Service(Route route, List<InstanceGroups.Entry> entries, int bytes) {}
+
+    private record Cached(
+            Catalog catalog, List<Route> routes, InstanceGroups groups, List<String> tooLarge) {}
+
+    ExportedServices(SiteSettings settings, int weight) {
+        this.weight = weight;
+        home = settings.name();
+        ingress = settings.address().map(Ingress::new).orElse(null);
+    }
+
+    int weight() {
+        return weight;
+    }
+
+    Export of(Catalog catalog, LinkSettings link, List<String> wanted) {
+        List<String> allowed = new ArrayList<>();
+        List<String> notExported = new ArrayList<>();
+        for (String name : wanted.stream().distinct().toList()) {
+            (link.exports().contains(name) && !hasSite(name, catalog) ? allowed : notExported)
+                    .add(name);
+        }
+        Cached cached = cache.get(allowed);
+        if (cached == null || cached.catalog != catalog) {
+            List<Route> routes = allowed.stream().map(it -> router.route(catalog, it)).toList();
+            cached =
+                    cached != null && cached.routes.equals(routes)
+                            ? new Cached(catalog, routes, cached.groups, cached.tooLarge)
+                            : build(catalog, allowed, routes);
+            cache.put(allowed, cached);
+        }
+        int callable =
+                cached.routes.stream()
+                        .mapToInt(it -> it.isFallback() ? 0 : it.entries().size())
+                        .sum();
+        return new Export(cached.groups, notExported, cached.tooLarge, allowed, callable);
+    }
+
+    /** Another link node may know a site that the settings of this one lack. */
+    private static boolean hasSite(String service, Catalog catalog) {
+        return ServiceName.parse(service)
+                .site()
+                .filter(site -> catalog.sites().stream().anyMatch(it -> it.name().equals(site)))
+                .isPresent();
+    }
+
+    private Cached build(Catalog catalog, List<String> names, List<Route> routes) {
+        List<InstanceGroups.Entry> entries = new ArrayList<>();
+        List<String> tooLarge = new ArrayList<>();
+        List<Map.Entry<String, Service>> bySize = new ArrayList<>();
+        int bytes = 0;
+        for (int i = 0; i < names.size(); i++) {
+            Service service = services.get(names.get(i));
+            if (service == null || service.route != routes.get(i)) {
+                service = encode(routes.get(i));
+                services.put(names.get(i), service);
+            }
+            bySize.add(Map.entry(names.get(i), service));
+        }
+        // The largest services are left out first, so that one that grows cannot push the others
+        // out.
+        bySize.sort(Comparator.comparingDouble(it -> partOfLink(it.getValue())));
+        for (Map.Entry<String, Service> named : bySize) {
+            Service service = named.getValue();
+            if (entries.size() + service.entries.size() > InstanceGroups.MAX_INSTANCES
+                    || bytes + service.bytes > InstanceGroups.MAX_BYTES) {
+                tooLarge.add(named.getKey());
+            } else {
+                entries.addAll(service.entries);
+                bytes += service.bytes;
+            }
+        }
+        return new Cached(catalog, routes, InstanceGroups.of(entries), tooLarge);
+    }
+
+    private static double partOfLink(Service service) {
+        return Math.max(
+                (double) service.entries.size() / InstanceGroups.MAX_INSTANCES,
+                (double) service.bytes / InstanceGroups.MAX_BYTES);
+    }
+
+    private Service encode(Route route) {
+        InstanceStatus status = route.isFallback() ? InstanceStatus.DRAINING : InstanceStatus.UP;
+        List<InstanceGroups.Entry> entries =
+                instances(route.entries())
+                        .sorted(Comparator.comparing(Instance::id))
+                        .map(it -> new InstanceGroups.Entry(withWeight(it).withStatus(status)))
+                        .toList();
+        return new Service(
+                route, entries, entries.stream().mapToInt(InstanceGroups.Entry::size).sum());
+    }
+
+    /** The weight travels with the instances, so it lasts as long as other sites know them. */
+    private Instance withWeight(Instance instance) {
+        int behind = instance.remote().map(Instance.Remote::instancesBehind).orElse(0);
+        return weight == SiteLink.FULL_WEIGHT
+                ? instance
+                : instance.withRemote(new Instance.Remote(home, false, false, behind, weight));
+    }
+
+    private Stream<Instance> instances(List<CatalogEntry> entries) {
+        if (ingress != null && !entries.isEmpty()) {
+            return Stream.of(ingress.of(home, entries));
+        }
+        return entries.stream()
+                .map(CatalogEntry::instance)
+                .map(it -> it.withMetadata(SharedMetadata.of(it.metadata())));
+    }
+}

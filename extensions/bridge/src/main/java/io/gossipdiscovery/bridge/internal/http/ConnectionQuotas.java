@@ -1,0 +1,108 @@
+package io.gossipdiscovery.bridge.internal.http;
+
+import com.sun.management.UnixOperatingSystemMXBean;
+
+import io.gossipdiscovery.bridge.internal.runtime.FairLimit;
+import io.gossipdiscovery.model.Subscription;
+
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Shares the connections, the memory and the time of a server among its parties. At a limit, the
+ * party that uses most of it loses its oldest connection. Used on the event loop.
+ */
+public final class ConnectionQuotas {
+
+    /** The heap that an ordinary connection needs. One that needs more counts as several. */
+    static final int CONNECTION_BYTES = 6 * 1024;
+
+    /**
+     * The limits.
+     *
+     * @param connections open connections
+     * @param strangers connections whose client is not identified, including those in a TLS
+     *     handshake
+     * @param unsentBytes bytes of answers that clients have not read. One answer may exceed it
+     * @param requestTime time for a request to arrive, also from the start of a connection
+     * @param answerTime time for a client to read an answer
+     * @param idleTime time between an answer and the next request
+     */
+    public record Limits(
+            int connections,
+            int strangers,
+            long unsentBytes,
+            Duration requestTime,
+            Duration answerTime,
+            Duration idleTime) {
+
+        /**
+         * Allows 10,000 connections, as long as they need at most a quarter of the heap and half of
+         * the file descriptors.
+         */
+        public static Limits standard() {
+            long files =
+                    ManagementFactory.getOperatingSystemMXBean()
+                                    instanceof UnixOperatingSystemMXBean unix
+                            ? unix.getMaxFileDescriptorCount()
+                            : -1;
+            long byHeap = Math.min(10_000, Runtime.getRuntime().maxMemory() / 4 / CONNECTION_BYTES);
+            int connections = (int) (files > 0 ? Math.min(byHeap, files / 2) : byHeap);
+            return new Limits(
+                    connections,
+                    Math.min(1024, connections / 4),
+                    16 << 20,
+                    Duration.ofSeconds(10),
+                    Duration.ofSeconds(30),
+                    Duration.ofMinutes(5));
+        }
+    }
+
+    final Limits limits;
+    final FairLimit<HttpConnection> open;
+    final FairLimit<HttpConnection> strangers;
+
+    final FairQueue work = new FairQueue(System::nanoTime);
+
+    private final FairLimit<Unsent> unsentBytes;
+    private final Map<Unsent, Set<HttpConnection>> readers = new HashMap<>();
+
+    /** The body of an answer, compared by identity. Clients that fetch the same list share one. */
+    private record Unsent(String party, Object body) {}
+
+    public ConnectionQuotas(Limits limits) {
+        this.limits = limits;
+        open = new FairLimit<>(limits.connections, HttpConnection::drop);
+        strangers = new FairLimit<>(limits.strangers, HttpConnection::drop);
+        unsentBytes =
+                new FairLimit<>(
+                        limits.unsentBytes,
+                        it ->
+                                List.copyOf(readers.getOrDefault(it, Set.of()))
+                                        .forEach(HttpConnection::drop));
+    }
+
+    /** Counts the body of an answer that a client has not read yet, until the result is closed. */
+    Subscription answerWaits(String party, HttpConnection connection, byte[] body) {
+        Unsent unsent = new Unsent(party, body);
+        Set<HttpConnection> all = readers.computeIfAbsent(unsent, any -> new HashSet<>());
+        all.add(connection);
+        unsentBytes.put(party, unsent, body.length);
+        return () -> {
+            if (all.remove(connection) && all.isEmpty()) {
+                readers.remove(unsent);
+                unsentBytes.remove(unsent);
+            }
+        };
+    }
+
+    void closed(HttpConnection connection) {
+        open.remove(connection);
+        strangers.remove(connection);
+    }
+}

@@ -1,0 +1,317 @@
+package io.gossipdiscovery.bridge.internal.imports;
+
+import io.gossipdiscovery.bridge.internal.link.PollResponse;
+import io.gossipdiscovery.bridge.internal.link.InstanceGroups;
+import io.gossipdiscovery.bridge.internal.link.LinkCipher;
+import io.gossipdiscovery.bridge.internal.link.LinkContext;
+import io.gossipdiscovery.bridge.internal.link.LinkCounters.Count;
+import io.gossipdiscovery.bridge.internal.link.LinkKeys;
+import io.gossipdiscovery.bridge.internal.link.LinkNetwork;
+import io.gossipdiscovery.bridge.internal.link.LinkNetwork.Connection;
+import io.gossipdiscovery.bridge.internal.link.LinkNetwork.Target;
+import io.gossipdiscovery.bridge.internal.link.PollRequest;
+import io.gossipdiscovery.bridge.internal.link.PollFailure;
+import io.gossipdiscovery.model.Subscription;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Polls one site, and keeps the groups that it has sent. Used on the event loop.
+ *
+ * <p>If a poll fails or is late, the next one goes to the next address on a new connection. A late
+ * poll stays open, and the first valid answer ends all others. So neither a dead connection nor
+ * TCP's growing wait between two SYNs delays the link.
+ *
+ * <p>An exporter in a minority may be cut off from its site. Its answer counts only if no better
+ * one comes soon, and the polls go on to the next address.
+ */
+final class SitePoller {
+    /** Time after which a poll is late, in addition to the exporter's wait and two round trips. */
+    private static final long LATE_MILLIS = 250;
+
+    /** Minimum time between two connections to one address, while no poll succeeds. */
+    private static final long RETRY_MILLIS = 500;
+
+    /** Minimum time between two connections to an exporter that is connected, but slow. */
+    private static final long SLOW_RETRY_MILLIS = 2000;
+
+    /** Number of unanswered polls after which more of them would only add to an exporter's load. */
+    private static final int SLOW_AFTER_POLLS = 3;
+
+    /** Time in which a better answer than that of an exporter in a minority is looked for. */
+    private static final long MINORITY_MILLIS = 400;
+
+    /** Minimum time between the starts of two polls, and between two looks for an address. */
+    private static final long MIN_GAP_MILLIS = 20;
+
+    /** Maximum number of open polls. At the limit, the oldest is closed. */
+    private static final int MAX_OPEN = 16;
+
+    /** Gets the results. */
+    interface Listener {
+        /** Gets a valid answer and all groups. Returns the time to wait before the next poll. */
+        Duration answered(PollResponse answer, InstanceGroups groups, Duration roundTrip);
+
+        void failed(PollFailure failure);
+    }
+
+    private final LinkContext context;
+    private final LinkKeys keys;
+    private final List<String> services;
+
+    private final Listener listener;
+    private final LinkAddresses targets;
+    private final long session;
+    private final List<Connection> open = new ArrayList<>();
+
+    /** When each address was tried since the last valid answer. */
+    private final Map<Target, Long> triedMillis = new HashMap<>();
+
+    private InstanceGroups groups = InstanceGroups.EMPTY;
+    private long number;
+    private long answeredNumber;
+    private long roundTripMillis;
+
+    /** When the answers from a minority began. Null if the last answer was not one. */
+    private @Nullable Long minoritySinceMillis;
+
+    private @Nullable Target last;
+    private @Nullable Subscription timer;
+
+    /** The connection of the last valid answer, until the next poll. */
+    private @Nullable Connection kept;
+
+    SitePoller(LinkContext context, LinkKeys keys, List<String> services, Listener listener) {
+
+        this.context = context;
+        this.keys = keys;
+        this.services = services;
+        session = context.random().nextLong();
+        this.listener = listener;
+        targets = new LinkAddresses(context, keys.link().urls());
+    }
+
+    /** Begins the polls, and ends those that make no progress. */
+    void tick(long nowNanos) {
+        List.copyOf(open).forEach(it -> it.checkTimeout(nowNanos));
+        if (timer == null) { // the first tick, or a step ran out of memory
+            pollNextAddress();
+        }
+    }
+
+    void stop() {
+        closeOpen();
+        if (timer != null) {
+            timer.close();
+        }
+        if (kept != null) {
+            kept.close();
+        }
+    }
+
+    private void closeOpen() {
+        open.forEach(Connection::close);
+        open.clear();
+    }
+
+    /** Replaces the one timer. */
+    private void after(long millis, Runnable task) {
+        if (timer != null) {
+            timer.close();
+        }
+        timer =
+                context.scheduler()
+                        .schedule(
+                                millis,
+                                () -> {
+                                    timer = null;
+                                    task.run();
+                                });
+    }
+
+    private long nowMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(context.scheduler().nanoTime());
+    }
+
+    private void pollNextAddress() {
+        List<Target> all = targets.all(context.scheduler().nanoTime());
+        triedMillis.keySet().retainAll(all);
+        if (targets.hasUnknownHost()) {
+            listener.failed(PollFailure.UNKNOWN_HOST);
+        }
+        if (all.isEmpty()) {
+            after(targets.hasUnknownHost() ? RETRY_MILLIS : MIN_GAP_MILLIS, this::pollNextAddress);
+            return;
+        }
+        Target target = all.get(last == null ? 0 : (all.indexOf(last) + 1) % all.size());
+        long now = nowMillis();
+        long gap = all.stream().allMatch(this::isSlow) ? SLOW_RETRY_MILLIS : RETRY_MILLIS;
+        long wait = triedMillis.getOrDefault(target, now - gap) + gap - now;
+        if (wait > 0) {
+            after(Math.min(wait, RETRY_MILLIS), this::pollNextAddress);
+        } else {
+            triedMillis.put(target, now);
+            poll(context.network().connection(keys.link().site(), target), false);
+        }
+    }
+
+    private boolean isSlow(Target target) {
+        return number - answeredNumber >= SLOW_AFTER_POLLS
+                && open.stream().anyMatch(it -> it.target().equals(target) && it.isReady());
+    }
+
+    private void pollAgain(Connection connection, boolean mayWait) {
+        kept = null;
+        if (!targets.all(context.scheduler().nanoTime()).contains(connection.target())) {
+            connection.close(); // the name has moved, although the old address may still answer
+            pollNextAddress();
+        } else if (connection.isReady()) {
+            poll(connection, mayWait);
+        } else {
+            connection.close();
+            poll(context.network().connection(keys.link().site(), connection.target()), mayWait);
+        }
+    }
+
+    private void poll(Connection connection, boolean mayWait) {
+        long wait = mayWait ? PollRequest.WAIT.toMillis() + 2 * roundTripMillis : 0;
+        after(wait + LATE_MILLIS, this::pollNextAddress);
+        if (open.size() == MAX_OPEN) {
+            open.remove(0).close();
+        }
+        open.add(connection);
+        last = connection.target();
+        PollRequest poll =
+                new PollRequest(
+                        context.config().name(),
+                        keys.link().site(),
+                        session,
+                        ++number,
+                        mayWait,
+                        services,
+                        groups.hash(),
+                        groups.shortHashes());
+
+        connection.send(
+                keys.ciphers().ownPolls().encrypt(poll.write()),
+                new Attempt(connection, poll, groups));
+    }
+
+    /** One poll, and the groups that it names. */
+    private final class Attempt implements LinkNetwork.Listener {
+        private final Connection connection;
+        private final PollRequest poll;
+        private final InstanceGroups base;
+        private final long startMillis = nowMillis();
+
+        Attempt(Connection connection, PollRequest poll, InstanceGroups base) {
+            this.connection = connection;
+            this.poll = poll;
+            this.base = base;
+        }
+
+        @Override
+        public void progressed() {
+            // On a narrow path, several copies of the answer would keep each other from arriving.
+            open.remove(connection);
+            closeOpen();
+            open.add(connection);
+            after(SLOW_RETRY_MILLIS, SitePoller.this::pollNextAddress);
+        }
+
+        @Override
+        public void failed(PollFailure failure) {
+            boolean isNewest = poll.number() == number;
+            open.remove(connection);
+            connection.close();
+            context.counters().add(Count.POLLS_FAILED);
+            listener.failed(failure);
+            if (isNewest) {
+                after(0, SitePoller.this::pollNextAddress);
+            }
+        }
+
+        @Override
+        public void answered(int status, byte[] body, Duration time) {
+            if (status != 200 || !LinkCipher.isMessage(body)) {
+                failed(PollFailure.of(status, body));
+                return;
+            }
+            try {
+                PollResponse answer = read(body);
+                if (isBestAvailable(answer)) {
+                    take(answer);
+                    accept(answer, time);
+                } else {
+                    failed(PollFailure.NOT_READY);
+                }
+            } catch (PollFailure.Found e) {
+                context.counters().add(Count.ANSWERS_INVALID);
+                failed(e.failure());
+            }
+        }
+
+        private PollResponse read(byte[] body) throws PollFailure.Found {
+            try {
+                PollResponse answer = PollResponse.read(keys.ciphers().theirAnswers().decrypt(body));
+                if (answer.session() != session || answer.number() != poll.number()) {
+                    throw new PollFailure.Found(PollFailure.REPLAYED);
+                }
+                return answer;
+            } catch (IllegalArgumentException e) {
+                throw new PollFailure.Found(PollFailure.DAMAGED);
+            }
+        }
+
+        private boolean isBestAvailable(PollResponse answer) {
+            if (!answer.isInMinority()) {
+                minoritySinceMillis = null;
+                return true;
+            }
+            if (minoritySinceMillis == null) {
+                minoritySinceMillis = nowMillis();
+            }
+            return nowMillis() - minoritySinceMillis >= MINORITY_MILLIS;
+        }
+
+        /** Takes the groups. If a short hash has hidden a change, the next answer has all. */
+        private void take(PollResponse answer) throws PollFailure.Found {
+            try {
+                groups = base.with(answer.groups());
+            } catch (IllegalArgumentException e) {
+                throw new PollFailure.Found(PollFailure.DAMAGED);
+            }
+            if (!groups.hash().equals(answer.hash())) {
+                throw new PollFailure.Found(PollFailure.DISAGREES);
+            }
+        }
+
+        private void accept(PollResponse answer, Duration time) {
+            open.remove(connection);
+            closeOpen();
+            triedMillis.clear();
+            answeredNumber = number;
+            kept = connection;
+            last = connection.target();
+            long millis = Math.max(0, time.toMillis() - answer.waitedMillis());
+            roundTripMillis = Math.min(millis, LATE_MILLIS);
+            context.counters().add(Count.POLLS_ANSWERED);
+            long pause = listener.answered(answer, groups, Duration.ofMillis(millis)).toMillis();
+            if (answer.isInMinority()) {
+                connection.close();
+                after(Math.max(pause, RETRY_MILLIS), SitePoller.this::pollNextAddress);
+            } else {
+                after(
+                        Math.max(pause, startMillis + MIN_GAP_MILLIS - nowMillis()),
+                        () -> pollAgain(connection, pause < LATE_MILLIS));
+            }
+        }
+    }
+}

@@ -1,0 +1,177 @@
+package io.gossipdiscovery.cli.internal;
+
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.internal.shared.client.NodeClient;
+import io.gossipdiscovery.internal.shared.diagnostics.EndedInstance;
+import io.gossipdiscovery.internal.shared.diagnostics.EndedInstance.Cause;
+import io.gossipdiscovery.internal.shared.diagnostics.MemberDetails;
+import io.gossipdiscovery.internal.shared.node.NodeReports;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.model.NodeId;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * The instances that ended in the last hour.
+ *
+ * @param instances the latest first
+ */
+public record RecentlyEndedInstances(List<EndedInstance> instances) {
+    /** Number of old nodes to ask. A node knows only the ends that happened while it ran. */
+    private static final int WITNESSES = 3;
+
+    /** Asks the node of the view, and the nodes that have run longest. */
+    public static RecentlyEndedInstances of(ClusterClient cluster, ClusterView view)
+            throws InterruptedException {
+        Set<Address> witnesses = new LinkedHashSet<>();
+        view.members().stream()
+                .filter(member -> member.status().isLive())
+                .sorted(
+                        Comparator.comparing((Member it) -> it.status() != MemberStatus.ALIVE)
+                                .thenComparingLong(it -> it.id().generation()))
+                .limit(WITNESSES)
+                .forEach(member -> witnesses.add(member.id().address()));
+        witnesses.add(view.node());
+        Map<Address, List<EndedInstance>> answers =
+                cluster.ask(witnesses, NodeClient::endedInstances);
+
+        Set<String> running = new HashSet<>();
+        view.members().stream()
+                .filter(member -> member.status().isLive())
+                .forEach(member -> member.instances().forEach(it -> running.add(identity(it))));
+        Map<String, EndedInstance> merged = new HashMap<>();
+        for (Address witness : witnesses) {
+            for (EndedInstance ended : answers.getOrDefault(witness, List.of())) {
+                merged.merge(identity(ended.instance()), ended, RecentlyEndedInstances::better);
+            }
+        }
+        merged.keySet().removeAll(running);
+        return new RecentlyEndedInstances(
+                merged.values().stream()
+                        .sorted(Comparator.comparing(EndedInstance::at).reversed())
+                        .toList());
+    }
+
+    private static String identity(Instance instance) {
+        return instance.key() + " " + ClusterView.address(instance);
+    }
+
+    /** Prefers the later process, then the report that knows the cause, then the older witness. */
+    private static EndedInstance better(EndedInstance first, EndedInstance second) {
+        if (!first.node().equals(second.node())) {
+            return second.at().isAfter(first.at()) ? second : first;
+        }
+        return !isCertain(first.cause()) && isCertain(second.cause()) ? second : first;
+    }
+
+    private static boolean isCertain(Cause cause) {
+        return cause == Cause.DIED || cause == Cause.LEFT;
+    }
+
+    /** Returns the names of the services that the view lists or that have ended. */
+    public SortedSet<String> services(ClusterView view) {
+        SortedSet<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        Catalog catalog = view.catalog();
+        names.addAll(catalog.services());
+        names.addAll(ClusterView.imported(catalog));
+        instances.forEach(it -> names.add(it.instance().service()));
+        return names;
+    }
+
+    public List<EndedInstance> ofService(String service) {
+        return instances.stream()
+                .filter(it -> it.instance().service().equalsIgnoreCase(service))
+                .toList();
+    }
+
+    public List<Instance> ofNode(NodeId node) {
+        return instances.stream()
+                .filter(it -> it.node().equals(node))
+                .map(EndedInstance::instance)
+                .toList();
+    }
+
+    /** Finds the latest instance with this id, name or address, or on a node at this address. */
+    public Optional<EndedInstance> find(String text) {
+        return instances.stream()
+                .filter(
+                        it ->
+                                ClusterView.isNamed(it.instance(), text)
+                                        || ClusterView.isAt(it.node(), text))
+                .findFirst();
+    }
+
+    /**
+     * Removes the steps of other processes from the history of an address.
+     *
+     * @param report has lines that begin with a time of the reporting node's clock
+     */
+    public static MemberDetails only(EndedInstance ended, MemberDetails report) {
+        // Clocks differ, so a restart counts as the start or the end, whichever is nearer.
+        Instant started = ended.node().started();
+        Instant middle = started.plus(Duration.between(started, ended.at()).dividedBy(2));
+        boolean isItsHistory = report.member().equals(ended.node());
+        List<String> lines = new ArrayList<>();
+        for (String line : report.history()) {
+            if (!NodeReports.isRestart(line)) {
+                lines.add(line);
+            } else if (isItsHistory || isBefore(line, middle)) {
+                lines.clear();
+            } else {
+                isItsHistory = true;
+                break;
+            }
+        }
+        return new MemberDetails(
+                report.member(),
+                report.status(),
+                report.udp(),
+                report.tcp(),
+                isItsHistory ? lines : List.of());
+    }
+
+    private static boolean isBefore(String line, Instant time) {
+        try {
+            return Instant.parse(line.split(" ", 2)[0]).isBefore(time);
+        } catch (DateTimeParseException e) {
+            return false;
+        }
+    }
+
+    /** Returns the status for a table, such as {@code dead}. */
+    public static String status(EndedInstance ended) {
+        return ended.cause() == Cause.DIED ? "dead" : ClusterView.text(ended.cause());
+    }
+
+    /** Returns how and when it ended, such as "died at 2026-01-02T03:04:05Z (no reply)". */
+    public static String how(EndedInstance ended) {
+        String verb =
+                switch (ended.cause()) {
+                    case DEREGISTERED -> "was deregistered";
+                    case LEFT -> "was stopped";
+                    case DIED -> "died";
+                    case REPLACED -> "was replaced by a new process";
+                    case UNKNOWN -> "was found to be gone";
+                };
+        String evidence =
+                ended.evidence() == null ? "" : " (" + ClusterView.text(ended.evidence()) + ")";
+        return verb + " at " + ended.at().truncatedTo(ChronoUnit.SECONDS) + evidence;
+    }
+}

@@ -1,0 +1,36 @@
+package io.gossipdiscovery.cli.internal.node;
+
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Gives unused heap back to the system. Without options, Java sizes its heap by the machine, and
+ * fills hundreds of megabytes with garbage before it collects any. A jar cannot set such options.
+ */
+final class HeapShrinker {
+    /** Size up to which the heap is left alone. */
+    private static final long SMALL_BYTES = 64L << 20;
+
+    private long limit = SMALL_BYTES;
+
+    private HeapShrinker() {}
+
+    /** Looks at the heap once a second, until the process ends. */
+    static void keep() {
+        Executors.newSingleThreadScheduledExecutor(
+                        task -> {
+                            Thread thread = new Thread(task, "gossip-heap");
+                            thread.setDaemon(true);
+                            return thread;
+                        })
+                .scheduleWithFixedDelay(new HeapShrinker()::shrink, 0, 1, TimeUnit.SECONDS);
+    }
+
+    /** Collects only after the heap has doubled, so a heap that cannot shrink costs one pause. */
+    private void shrink() {
+        if (Runtime.getRuntime().totalMemory() > limit) {
+            System.gc();
+            limit = Math.max(SMALL_BYTES, 2 * Runtime.getRuntime().totalMemory());
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package io.gossipdiscovery.grpc.internal;
+
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.routing.Candidate;
+import io.gossipdiscovery.routing.Priority;
+import io.gossipdiscovery.routing.Route;
+import io.grpc.Attributes;
+import io.grpc.EquivalentAddressGroup;
+
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Where the calls to a service go.
+ *
+ * @param groups one for each instance that a policy without priorities should call
+ * @param candidates the instances of all priorities, for our own policy
+ * @param needed the number of instances below which standby instances stand in
+ * @param problem why there are no groups; otherwise empty
+ * @param isComplete false if a later lookup may find more, although the catalog stays the same
+ */
+record ResolvedInstances(
+        List<EquivalentAddressGroup> groups,
+        List<Candidate<EquivalentAddressGroup>> candidates,
+        int needed,
+        String problem,
+        boolean isComplete) {
+
+    /** The attribute in which the resolver passes this record to our policy. */
+    static final Attributes.Key<ResolvedInstances> KEY = Attributes.Key.create("gossip-discovery");
+
+    /** Maximum number of instances that a problem names. The others are left out. */
+    private static final int MAX_NAMED = 5;
+
+    static ResolvedInstances none(String problem, boolean isComplete) {
+        return new ResolvedInstances(List.of(), List.of(), 1, problem, isComplete);
+    }
+
+    /** Returns the result of a resolver that knows no priorities. */
+    static ResolvedInstances ofOtherResolver(List<EquivalentAddressGroup> groups) {
+        return new ResolvedInstances(
+                groups,
+                groups.stream().map(it -> Candidate.of(it, Priority.HEALTHY)).toList(),
+                1,
+                "",
+                true);
+    }
+
+    /** Blocks while it looks up host names. */
+    static ResolvedInstances of(Route route) {
+        Set<CatalogEntry> listed = new HashSet<>(route.entries());
+        List<EquivalentAddressGroup> groups = new ArrayList<>();
+        List<Candidate<EquivalentAddressGroup>> candidates = new ArrayList<>();
+        List<String> reasons = new ArrayList<>();
+        for (Candidate<CatalogEntry> candidate : route.candidates()) {
+            Instance instance = candidate.instance().instance();
+            try {
+                EquivalentAddressGroup group = lookUp(instance);
+                candidates.add(candidate.withInstance(group));
+                if (listed.contains(candidate.instance())) {
+                    groups.add(group);
+                }
+            } catch (UnknownHostException e) {
+                reasons.add(instance.name() + ": its host " + instance.host() + " is unknown");
+            }
+        }
+        boolean isComplete = reasons.isEmpty();
+        if (groups.isEmpty()) {
+            candidates.forEach(it -> groups.add(it.instance()));
+        }
+        if (!groups.isEmpty()) {
+            return new ResolvedInstances(
+                    groups.stream().distinct().toList(),
+                    candidates,
+                    route.needed(),
+                    "",
+                    isComplete);
+        }
+        for (var leftOut : List.of(route.leftOut(), route.remoteLeftOut())) {
+            leftOut.forEach((entry, reason) -> reasons.add(explain(entry.instance(), reason)));
+        }
+        return none(
+                reasons.isEmpty()
+                        ? "This node knows no instance with that name"
+                        : reasons.stream().limit(MAX_NAMED).collect(Collectors.joining("; ")),
+                isComplete);
+    }
+
+    private static EquivalentAddressGroup lookUp(Instance instance) throws UnknownHostException {
+        List<SocketAddress> addresses = new ArrayList<>();
+        for (InetAddress address : InetAddress.getAllByName(instance.host())) {
+            addresses.add(new InetSocketAddress(address, GrpcPort.of(instance)));
+        }
+        return new EquivalentAddressGroup(addresses);
+    }
+
+    private static String explain(Instance instance, Route.Reason reason) {
+        return instance.name()
+                + ": "
+                + (GrpcPort.of(instance) > 0
+                        ? reason.text()
+                        : "it announces no gRPC port (metadata "
+                                + GrpcPort.KEY
+                                + ", or scheme grpc)");
+    }
+}

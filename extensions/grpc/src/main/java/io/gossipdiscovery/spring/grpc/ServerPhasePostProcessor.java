@@ -1,0 +1,75 @@
+package io.gossipdiscovery.spring.grpc;
+
+import io.gossipdiscovery.spring.registration.RegisteredServer;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.grpc.server.lifecycle.GrpcServerLifecycle;
+
+import java.time.Duration;
+
+/**
+ * Moves gRPC servers to {@link RegisteredServer#PHASE}. Spring gRPC gives them the highest phase,
+ * and has no setting for it. They would stop while callers still use them.
+ */
+final class ServerPhasePostProcessor implements BeanPostProcessor {
+    private static final Logger log = LoggerFactory.getLogger(ServerPhasePostProcessor.class);
+
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+        if (!(bean instanceof GrpcServerLifecycle server)
+                || server.getPhase() <= RegisteredServer.PHASE) {
+            return bean;
+        }
+        if (server.getClass() == GrpcServerLifecycle.class) {
+            return new Moved(server);
+        }
+        // A wrapper would hide the subclass from the beans that need it.
+        log.warn(
+                "The gRPC server '{}' may start after its registration, and stop while it still gets"
+                        + " calls. Let {}.getPhase() return RegisteredServer.PHASE.",
+                name,
+                server.getClass().getName());
+        return bean;
+    }
+
+    private static final class Moved extends GrpcServerLifecycle {
+        private final GrpcServerLifecycle server;
+
+        Moved(GrpcServerLifecycle server) {
+            super(server.getFactory(), Duration.ZERO, event -> {});
+            this.server = server;
+        }
+
+        @Override
+        public int getPhase() {
+            return RegisteredServer.PHASE;
+        }
+
+        @Override
+        public void start() {
+            server.start();
+        }
+
+        @Override
+        public void stop() {
+            server.stop();
+        }
+
+        @Override
+        public void stop(Runnable callback) {
+            server.stop(callback);
+        }
+
+        @Override
+        public boolean isRunning() {
+            return server.isRunning();
+        }
+
+        @Override
+        public int getPort() {
+            return server.getPort();
+        }
+    }
+}

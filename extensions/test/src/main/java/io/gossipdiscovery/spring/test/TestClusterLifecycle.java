@@ -1,0 +1,71 @@
+package io.gossipdiscovery.spring.test;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.node.MemoryNetwork;
+import io.gossipdiscovery.spring.node.GossipNode;
+import io.gossipdiscovery.test.GossipTestCluster;
+import io.gossipdiscovery.test.internal.MemoryCluster;
+
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.context.SmartLifecycle;
+
+import java.util.stream.Stream;
+
+/**
+ * Runs the other nodes of a test cluster as long as the application context exists. The start of
+ * the context waits until all nodes know each other.
+ */
+final class TestClusterLifecycle implements SmartLifecycle, AutoCloseable {
+    private final GossipTestCluster cluster;
+    private volatile boolean running;
+
+    TestClusterLifecycle(ClusterSpec spec, MemoryNetwork network, BeanFactory beans) {
+        cluster =
+                MemoryCluster.start(
+                        network,
+                        beans.getBean(NodeConfig.class),
+                        spec.instances(),
+                        () -> application(beans));
+    }
+
+    GossipTestCluster cluster() {
+        return cluster;
+    }
+
+    @Override
+    public void start() {
+        cluster.awaitConverged();
+        running = true;
+    }
+
+    @Override
+    public void stop() {
+        running = false;
+    }
+
+    @Override
+    public boolean isRunning() {
+        return running;
+    }
+
+    @Override
+    public boolean isPauseable() {
+        return false;
+    }
+
+    /** Starts right after the application's node. */
+    @Override
+    public int getPhase() {
+        return GossipNode.PHASE + 1;
+    }
+
+    @Override
+    public void close() {
+        cluster.close();
+    }
+
+    private static Stream<GossipDiscovery> application(BeanFactory beans) {
+        return beans.getBean(GossipNode.class).running().stream();
+    }
+}

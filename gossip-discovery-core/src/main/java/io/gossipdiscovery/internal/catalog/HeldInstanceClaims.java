@@ -1,0 +1,183 @@
+package io.gossipdiscovery.internal.catalog;
+
+import io.gossipdiscovery.internal.common.Limits;
+import io.gossipdiscovery.model.HeldInstance;
+import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.NodeId;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.ToIntFunction;
+
+/**
+ * The instances that one node holds for others, and its withdrawals. Chooses their claims. Has no
+ * clock, and is not thread-safe. The methods that change it return whether they did.
+ */
+public final class HeldInstanceClaims {
+    private final ToIntFunction<HeldInstance> size;
+    private final SortedMap<Instance.Key, HeldInstance> byKey = new TreeMap<>(HeldInstance.ORDER);
+
+    /** When each withdrawal was made, oldest first. */
+    private final Map<Instance.Key, Long> withdrawnNanos = new LinkedHashMap<>();
+
+    private int heldBytes;
+    private int withdrawnBytes;
+
+    /**
+     * Creates the claims of a node that holds nothing.
+     *
+     * @param size returns the bytes that an instance adds to the node's metadata
+     */
+    public HeldInstanceClaims(ToIntFunction<HeldInstance> size) {
+        this.size = size;
+    }
+
+    /** Returns what the node announces: its copies and withdrawals. */
+    public List<HeldInstance> announced() {
+        return List.copyOf(byKey.values());
+    }
+
+    /** Returns the node's copy of an instance. */
+    public Optional<Instance> get(Instance.Key key) {
+        return Optional.ofNullable(byKey.get(key))
+                .filter(it -> !it.isWithdrawn())
+                .map(HeldInstance::instance);
+    }
+
+    /**
+     * Holds an instance. Raises the claim only if another instance would be listed otherwise.
+     *
+     * @throws IllegalArgumentException if the node has no room for it
+     */
+    public boolean hold(Instance instance, Holding holding, MemberCatalog catalog, NodeId self) {
+        HeldInstance mine = byKey.get(instance.key());
+        HeldInstance theirs = catalog.heldByOthers(instance.key(), self);
+        long claim = Math.max(neededClaim(instance, mine), neededClaim(instance, theirs));
+        HeldInstance next = new HeldInstance(instance, holding, claim, false);
+        if (next.equals(mine)) {
+            return false;
+        }
+        boolean isReplaced = mine != null && !mine.isWithdrawn();
+        int count = byKey.size() - withdrawnNanos.size();
+        int added = isReplaced ? 0 : 1;
+        int bytes =
+                heldBytes
+                        + size.applyAsInt(next)
+                        - (mine != null && isReplaced ? size.applyAsInt(mine) : 0);
+        Limits.check("the list of held instances", count + added, "entries", Limits.HELD_INSTANCES);
+        Limits.check(
+                "the list of held instances",
+                bytes,
+                "bytes",
+                isReplaced ? Limits.HELD_BYTES : Limits.FULL_HELD_BYTES);
+        remove(instance.key());
+        byKey.put(instance.key(), next);
+        heldBytes = bytes;
+        dropOldestWithdrawals();
+        return true;
+    }
+
+    /** Returns the lowest claim with which the instance is listed in spite of an earlier copy. */
+    private static long neededClaim(Instance instance, @Nullable HeldInstance earlier) {
+        if (earlier == null) {
+            return 1;
+        }
+        boolean isEqual = !earlier.isWithdrawn() && earlier.instance().equals(instance);
+        return isEqual ? earlier.claim() : above(earlier.claim());
+    }
+
+    private static long above(long claim) {
+        return Math.min(HeldInstance.MAX_CLAIM, claim + 1);
+    }
+
+    /** Drops the node's copy. A withdrawal stays. */
+    public boolean release(Instance.Key key) {
+        return get(key).isPresent() && remove(key);
+    }
+
+    /** Withdraws an instance, also one that only other nodes know as an orphan. */
+    public boolean withdraw(Instance.Key key, MemberCatalog catalog, NodeId self, long nowNanos) {
+        HeldInstance best = byKey.get(key);
+        HeldInstance theirs = catalog.heldByOthers(key, self);
+        if (best == null
+                || theirs != null && theirs.claim() >= best.claim() && !theirs.isWithdrawn()) {
+            best = theirs;
+        }
+        if (best == null) {
+            Instance unknown = Instance.of(key.service(), key.id(), "unknown", 0);
+            if (key.site().isPresent()) {
+                unknown =
+                        unknown.withRemote(new Instance.Remote(key.site().get(), false, false, 0));
+            }
+            best = new HeldInstance(unknown, Holding.ELSEWHERE, 0, false);
+        }
+        if (best.isWithdrawn()) {
+            return false;
+        }
+        Instance bare = best.instance().withMetadata(Map.of());
+        HeldInstance withdrawal = new HeldInstance(bare, best.holding(), above(best.claim()), true);
+        remove(key);
+        byKey.put(key, withdrawal);
+        withdrawnNanos.put(key, nowNanos);
+        withdrawnBytes += size.applyAsInt(withdrawal);
+        dropOldestWithdrawals();
+        return true;
+    }
+
+    /** Drops the copies and withdrawals for which another node has a higher claim. */
+    public boolean dropOutdated(MemberCatalog catalog, NodeId self) {
+        boolean isChanged = false;
+        for (HeldInstance mine : announced()) {
+            HeldInstance theirs = catalog.heldByOthers(mine.key(), self);
+            if (theirs != null && theirs.claim() > mine.claim()) {
+                isChanged |= remove(mine.key());
+            }
+        }
+        return isChanged;
+    }
+
+    /** Drops the withdrawals that each connected node has long seen. */
+    public boolean expire(long nowNanos) {
+        List<Instance.Key> old =
+                withdrawnNanos.entrySet().stream()
+                        .takeWhile(
+                                it ->
+                                        nowNanos - it.getValue()
+                                                >= MemberCatalog.ORPHAN_TIME.toNanos())
+                        .map(Map.Entry::getKey)
+                        .toList();
+        old.forEach(this::remove);
+        return !old.isEmpty();
+    }
+
+    public boolean hasWithdrawals() {
+        return !withdrawnNanos.isEmpty();
+    }
+
+    private void dropOldestWithdrawals() {
+        while (withdrawnNanos.size() > Limits.HELD_INSTANCES
+                || heldBytes + withdrawnBytes > Limits.HELD_BYTES) {
+            remove(withdrawnNanos.keySet().iterator().next());
+        }
+    }
+
+    private boolean remove(Instance.Key key) {
+        HeldInstance old = byKey.remove(key);
+        if (old == null) {
+            return false;
+        }
+        if (withdrawnNanos.remove(key) != null) {
+            withdrawnBytes -= size.applyAsInt(old);
+        } else {
+            heldBytes -= size.applyAsInt(old);
+        }
+        return true;
+    }
+}

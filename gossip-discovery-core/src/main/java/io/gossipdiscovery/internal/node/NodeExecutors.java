@@ -1,0 +1,165 @@
+package io.gossipdiscovery.internal.node;
+
+import io.gossipdiscovery.internal.catalog.PortChecks;
+
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionHandler;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The threads of a node besides its event loop. All are daemons and end if they have no work. After
+ * {@link #close}, they ignore tasks.
+ *
+ * <p>Only tasks that never block share a thread, the one of {@link #background}. Anything that may
+ * block, and all code of the application, gets a thread that nothing else is waiting for.
+ */
+final class NodeExecutors {
+    private static final long IDLE_SECONDS = 10;
+
+    /** Maximum time that {@link #close} waits for a running task of each executor. */
+    private static final long CLOSE_MILLIS = 1_000;
+
+    private final int port;
+    private final ExecutorService events;
+    private final ExecutorService callbacks;
+    private final ExecutorService futures;
+    private final ExecutorService seeds;
+    private final ScheduledThreadPoolExecutor background;
+    private final ScheduledThreadPoolExecutor keyFile;
+    private final ScheduledThreadPoolExecutor checks;
+
+    NodeExecutors(int port) {
+        this.port = port;
+        events = newCallbackThread("subscribers");
+        callbacks = growingPool("callbacks", new ThreadPoolExecutor.DiscardPolicy());
+        futures = growingPool("futures", (task, closed) -> task.run());
+        seeds = growingPool("seeds", new ThreadPoolExecutor.DiscardPolicy());
+        background = executor("gossip-background-" + port);
+        keyFile = executor("gossip-keys-" + port);
+        checks = executor("gossip-checks-" + port);
+        checks.setCorePoolSize(PortChecks.MAX_RUNNING);
+    }
+
+    /** Returns a new executor with one thread. The caller must shut it down. */
+    ExecutorService newCallbackThread(String name) {
+        return executor("gossip-" + name + "-" + port);
+    }
+
+    /** Returns the thread for the subscribers of {@link NodeMessaging#subscribe}. */
+    ExecutorService events() {
+        return events;
+    }
+
+    /**
+     * Returns the pool for watchers and for the handlers of questions. It starts another thread if
+     * all are busy. Each watcher and each handler uses at most one of them at a time.
+     */
+    Executor callbacks() {
+        return callbacks;
+    }
+
+    /**
+     * Returns the executor that completes the futures of the application. If code of the
+     * application blocks one of its threads, it starts another. After {@link #close}, it runs tasks
+     * on the calling thread.
+     */
+    Executor futures() {
+        return futures;
+    }
+
+    /** Returns the thread for timers and other short tasks of the node, which must not block. */
+    ScheduledExecutorService background() {
+        return background;
+    }
+
+    /** Returns the pool for lookups of seeds, which uses one thread for each running lookup. */
+    Executor seeds() {
+        return seeds;
+    }
+
+    /** Returns the thread that reads the key file. */
+    ScheduledExecutorService keyFile() {
+        return keyFile;
+    }
+
+    /** Returns the threads that connect to the ports of last resorts. */
+    Executor checks() {
+        return checks;
+    }
+
+    /** Runs a shutdown task on its own thread, so that {@link #close} does not interrupt it. */
+    void runInNewThread(Runnable task) {
+        Thread thread = new Thread(task, "gossip-close-" + port);
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    /** Returns whether the current thread belongs to one of this node's executors. */
+    boolean isCurrent() {
+        return Thread.currentThread() instanceof NodeThread thread && thread.owner == this;
+    }
+
+    /**
+     * Ends all threads. Waits a moment for running tasks, except for those that wait for the
+     * network or for a file.
+     */
+    void close() {
+        seeds.shutdownNow();
+        keyFile.shutdown();
+        checks.shutdownNow();
+        futures.shutdown(); // not interrupted: the application may continue its own work there
+        List<ExecutorService> ending = List.of(background, events, callbacks);
+        ending.forEach(ExecutorService::shutdown);
+        if (isCurrent()) {
+            return;
+        }
+        try {
+            for (ExecutorService executor : ending) {
+                executor.awaitTermination(CLOSE_MILLIS, TimeUnit.MILLISECONDS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        ending.forEach(ExecutorService::shutdownNow);
+    }
+
+    private ExecutorService growingPool(String name, RejectedExecutionHandler afterClose) {
+        return new ThreadPoolExecutor(
+                0,
+                Integer.MAX_VALUE,
+                IDLE_SECONDS,
+                TimeUnit.SECONDS,
+                new SynchronousQueue<>(),
+                task -> new NodeThread(this, task, "gossip-" + name + "-" + port),
+                afterClose);
+    }
+
+    private ScheduledThreadPoolExecutor executor(String name) {
+        ScheduledThreadPoolExecutor executor =
+                new ScheduledThreadPoolExecutor(
+                        1,
+                        task -> new NodeThread(this, task, name),
+                        new ThreadPoolExecutor.DiscardPolicy());
+        executor.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
+        executor.allowCoreThreadTimeOut(true);
+        executor.setRemoveOnCancelPolicy(true);
+        executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+        return executor;
+    }
+
+    private static final class NodeThread extends Thread {
+        private final NodeExecutors owner;
+
+        NodeThread(NodeExecutors owner, Runnable task, String name) {
+            super(task, name);
+            this.owner = owner;
+            setDaemon(true);
+        }
+    }
+}

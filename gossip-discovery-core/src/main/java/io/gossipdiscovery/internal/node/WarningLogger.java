@@ -1,0 +1,146 @@
+package io.gossipdiscovery.internal.node;
+
+import io.gossipdiscovery.internal.shared.BackgroundLog;
+import io.gossipdiscovery.internal.swim.message.DropReason;
+import io.gossipdiscovery.internal.swim.runtime.SwimListener;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.model.NodeId;
+
+import org.slf4j.Logger;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+
+/**
+ * Logs problems that an operator must know: unreachable addresses, lost events, too much metadata.
+ */
+final class WarningLogger implements SwimListener {
+    /**
+     * How long the health report lists a local service as unreachable after another node reported
+     * that it cannot connect to it. Does not affect load balancing.
+     */
+    private static final Duration REMEMBERED = Duration.ofMinutes(10);
+
+    private static final Logger log = BackgroundLog.getLogger(Node.class);
+
+    private final NodeState view;
+    private final boolean hasSeeds;
+    private final AtomicBoolean hasWarnedAboutEvents = new AtomicBoolean();
+
+    /**
+     * For each service instance of this node, when another node last reported a failed connection
+     * to it.
+     */
+    private final Map<Instance.Key, Instant> reported = new ConcurrentHashMap<>();
+
+    private volatile boolean isUnreached;
+    private boolean ignoresMetadata;
+
+    WarningLogger(NodeState view, boolean hasSeeds) {
+        this.hasSeeds = hasSeeds;
+        this.view = view;
+    }
+
+    /** Returns whether other nodes seem unable to reach the advertised address. */
+    boolean isUnreached() {
+        return isUnreached;
+    }
+
+    /** Returns this node's service instances to which other nodes recently could not connect. */
+    List<Instance> unreachableInstances() {
+        Instant first = Instant.now().minus(REMEMBERED);
+        reported.values().removeIf(time -> time.isBefore(first));
+        return registered().filter(instance -> reported.containsKey(instance.key())).toList();
+    }
+
+    private Stream<Instance> registered() {
+        return view.member(view.self().address()).stream()
+                .flatMap(member -> member.instances().stream());
+    }
+
+    @Override
+    public void reachabilityChanged(boolean isReachable) {
+        if (isUnreached != isReachable) {
+            return;
+        }
+        isUnreached = !isReachable;
+        if (isReachable) {
+            log.info("Other nodes can reach {} now", view.self().address());
+        } else {
+            log.warn(
+                    "Other nodes cannot reach this node at {}, and stop calling its instances. If this machine has got another IP address, restart the application. Otherwise set advertise.address and advertise.port to where they can reach it, and open the port for UDP and TCP.",
+                    view.self().address());
+        }
+    }
+
+    @Override
+    public void instanceUnreachable(NodeId caller, String host, int port) {
+        List<Instance> known = unreachableInstances();
+        for (Instance instance : registered().toList()) {
+            if (instance.status() == InstanceStatus.UP
+                    && instance.host().equals(host)
+                    && instance.port() == port) {
+                reported.put(instance.key(), Instant.now());
+                if (!known.contains(instance)) {
+                    log.warn(
+                            "Node {} cannot connect to {} at {}:{}, although this application is"
+                                    + " running. Check that this is the address that callers should"
+                                    + " use (gossip.discovery.registration.host and port), that no"
+                                    + " firewall blocks it, and that callers accept its certificate"
+                                    + " if they use TLS.",
+                            caller.address(),
+                            instance.service(),
+                            host,
+                            port);
+                }
+            }
+        }
+    }
+
+    /** Warns that this node stops with events that may be lost. Thread-safe. */
+    @Override
+    public void eventsUnconfirmed(List<NodeId> members) {
+        boolean isMeantToBeAlone = !hasSeeds && view.members().size() == 1;
+        if (isMeantToBeAlone || hasWarnedAboutEvents.getAndSet(true)) {
+            return;
+        }
+        if (!members.isEmpty()) {
+            log.warn(
+                    "This node leaves before {} members have confirmed its last events, among them {}. It tells them that they have missed events. To wait longer, raise shutdown.grace.",
+                    members.size(),
+                    members.get(0).address());
+        } else {
+            log.warn(
+                    "This node stops before other nodes have confirmed its last events. If other nodes are running, they may never get them. It knows {} other nodes.",
+                    view.peers());
+        }
+    }
+
+    @Override
+    public void packetRejected(Address about, DropReason reason) {
+        if (reason == DropReason.METADATA_LIMIT && !ignoresMetadata) {
+            ignoresMetadata = true;
+            log.warn(
+                    "The metadata of all nodes together needs too much memory. This node ignores"
+                            + " new metadata of {} and may not find its services. Register less"
+                            + " metadata. Further cases are only counted"
+                            + " (rejected.metadata_limit)",
+                    about);
+        }
+    }
+
+    static void logFailure(Throwable e) {
+        if (!(e instanceof OutOfMemoryError)) { // the supervisor logs that
+            log.error(
+                    "Skipped an event because its handler failed. Further failures are only counted",
+                    e);
+        }
+    }
+}

@@ -1,0 +1,17 @@
+package io.gossipdiscovery.internal.swim;
+
+import io.gossipdiscovery.internal.shared.diagnostics.EndedInstance;
+import io.gossipdiscovery.model.Address;
+
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * What a node remembers outside the protocol, and tells read-only clients.
+ *
+ * @param history returns what happened to the member at an address, one line for each step
+ * @param ended returns the instances that ended in the last hour, oldest first
+ */
+public record NodeHistorySource(
+        Function<Address, List<String>> history, Supplier<List<EndedInstance>> ended) {}

@@ -1,0 +1,117 @@
+package io.gossipdiscovery.internal.swim.failuredetector;
+
+import io.gossipdiscovery.internal.swim.membership.MemberList;
+import io.gossipdiscovery.internal.swim.runtime.SwimContext;
+import io.gossipdiscovery.internal.swim.runtime.Timers;
+import io.gossipdiscovery.internal.swim.runtime.Timers.Timer;
+import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.model.NodeId;
+
+import java.util.LinkedHashSet;
+import java.util.Set;
+
+/**
+ * Detects that this node is probably cut off: several probes in a row got no reply. Until enough
+ * members answer again, no suspect is declared dead for lack of a reply.
+ *
+ * <p>The isolation also ends after {@code SuspicionConfig.isolationTimeout}, because all other
+ * members may really be dead.
+ */
+final class IsolationDetector {
+    /** Number of consecutive failed probes after which this node assumes it is cut off. */
+    private static final int FAILED_PROBES = 3;
+
+    /** In clusters smaller than this, a node never assumes that it is cut off. */
+    private static final int MIN_CLUSTER_SIZE = 4;
+
+    /**
+     * A node stops assuming that it is cut off once more than this many members answer its probes.
+     */
+    private static final int MAX_ANSWERS = 2;
+
+    private final SwimContext context;
+    private final MemberList members;
+    private final Set<NodeId> answered = new LinkedHashSet<>();
+    private final Timer timeout = new Timer();
+    private int failedProbes;
+    private int doubtfulProbes;
+    private long answeredNanos = Timers.NEVER;
+    private boolean isIsolated;
+
+    IsolationDetector(SwimContext context, MemberList members) {
+        this.context = context;
+        this.members = members;
+    }
+
+    boolean isIsolated() {
+        return isIsolated;
+    }
+
+    /**
+     * Returns whether recent probes failed so often that this node's own network may be at fault.
+     * It must then wait before it declares a suspect dead.
+     *
+     * @param sinceNanos when the suspicion began
+     */
+    boolean mayBeIsolated(long sinceNanos) {
+        boolean isSilent = failedProbes + doubtfulProbes > 1 && !hasAnswerSince(sinceNanos);
+        boolean isUndecided =
+                failedProbes == FAILED_PROBES - 1 || failedProbes < FAILED_PROBES && isSilent;
+        return isIsolated || isUndecided && members.clusterSize() >= MIN_CLUSTER_SIZE;
+    }
+
+    boolean hasAnswerSince(long nanos) {
+        return answeredNanos >= nanos;
+    }
+
+    /**
+     * Records a failed probe of a member that has never answered this node. A faulty node may have
+     * made that member up, so the failure is only weak evidence that this node is cut off.
+     */
+    void doubtfulProbeFailed() {
+        doubtfulProbes++;
+    }
+
+    void probeFailed() {
+        failedProbes++;
+        // Use ==, not >=: after a timeout, isolation must not restart until a probe succeeds.
+        if (failedProbes == FAILED_PROBES
+                && members.clusterSize() >= MIN_CLUSTER_SIZE
+                && !isIsolated) {
+            set(true);
+            context.timers()
+                    .set(
+                            timeout,
+                            context.config().suspicion().isolationTimeout().toNanos(),
+                            () -> set(false));
+        }
+        endIfAnswered();
+    }
+
+    void probeAnswered(NodeId member) {
+        failedProbes = 0;
+        doubtfulProbes = 0;
+        answeredNanos = context.now();
+        if (isIsolated && answered.add(member)) {
+            endIfAnswered();
+        }
+    }
+
+    private void endIfAnswered() {
+        if (isIsolated && (answered.size() > MAX_ANSWERS || 2L * answered.size() > aliveCount())) {
+            set(false);
+            members.absence().ended();
+        }
+    }
+
+    private void set(boolean isIsolated) {
+        timeout.cancel();
+        this.isIsolated = isIsolated;
+        answered.clear();
+        context.listeners().notify(l -> l.isolationChanged(isIsolated));
+    }
+
+    private long aliveCount() {
+        return members.live().stream().filter(m -> m.status() == MemberStatus.ALIVE).count();
+    }
+}

@@ -1,0 +1,107 @@
+package io.gossipdiscovery.internal.swim.membership;
+
+import io.gossipdiscovery.internal.swim.message.Rumor;
+import io.gossipdiscovery.internal.swim.runtime.SwimContext;
+import io.gossipdiscovery.internal.swim.runtime.Timers;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.model.NodeMetadata;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * Marks members as flapping, and removes the marks when their time ends. Each node does this for
+ * itself. The marks are not gossiped, and only routing acts on them.
+ */
+final class FlapDetector {
+    private final SwimContext context;
+    private final MemberList members;
+
+    FlapDetector(SwimContext context, MemberList members) {
+        this.context = context;
+        this.members = members;
+    }
+
+    /** Updates the flap history of a member to which a rumor is about to be applied. */
+    void beforeStatusChange(MemberState member, Rumor.StatusRumor rumor) {
+        if (rumor.status() == MemberStatus.LEFT) {
+            clearFlapHistory(member);
+        } else if (rumor.status() == MemberStatus.DEAD) {
+            cancelFlapExpiry(member); // only the time in which it runs shows that it is stable
+        } else if (isComeback(member, rumor)) {
+            recordReturn(member);
+        }
+    }
+
+    /** Ends the flap history of an address at which only other services run now. */
+    void afterMetadataChange(MemberState member) {
+        FlapHistory history = member.flapHistory;
+        if (history != null) {
+            List<String> services = servicesOf(member);
+            if (!services.isEmpty() && Collections.disjoint(services, history.services())) {
+                clearFlapHistory(member);
+            }
+        }
+    }
+
+    private boolean isComeback(MemberState member, Rumor.StatusRumor rumor) {
+        boolean isRestart = rumor.about().generation() > member.id.generation();
+        Suspicion suspicion = member.suspicion;
+        boolean endsPause =
+                rumor.status() == MemberStatus.ALIVE
+                        && suspicion != null
+                        && suspicion.showsPause(members.self().id());
+        return member.status == MemberStatus.DEAD || isRestart && member.isLive() || endsPause;
+    }
+
+    private void recordReturn(MemberState member) {
+        int limit = context.config().suspicion().flapLimit();
+        if (limit == 0 || isOnThisMachine(member.address())) {
+            return;
+        }
+        FlapHistory before = member.flapHistory;
+        int returns = before == null ? 1 : before.returns() + 1;
+        List<String> services = servicesOf(member);
+        if (services.isEmpty() && before != null) {
+            services = before.services(); // this time, it failed before it registered anything
+        }
+        cancelFlapExpiry(member);
+        Timers.Timer end =
+                context.timers()
+                        .schedule(FlapHistory.STEADY_NANOS, () -> expireFlapHistory(member));
+        member.flapHistory = new FlapHistory(returns, limit, services, end);
+    }
+
+    private static List<String> servicesOf(MemberState member) {
+        NodeMetadata metadata = member.metadata();
+        return metadata == null
+                ? List.of()
+                : metadata.instances().stream()
+                        .map(it -> it.service().toLowerCase(Locale.ROOT))
+                        .distinct()
+                        .toList();
+    }
+
+    private void expireFlapHistory(MemberState member) {
+        members.update(member, null, false, () -> member.flapHistory = null);
+    }
+
+    private void clearFlapHistory(MemberState member) {
+        cancelFlapExpiry(member);
+        member.flapHistory = null;
+    }
+
+    void cancelFlapExpiry(MemberState member) {
+        if (member.flapHistory != null) {
+            member.flapHistory.end().cancel();
+        }
+    }
+
+    /** There, a developer restarts applications on purpose, and each end is noticed at once. */
+    private boolean isOnThisMachine(Address address) {
+        Address self = members.self().address();
+        return address.isLoopback() || address.withPort(self.port()).equals(self);
+    }
+}

@@ -1,0 +1,127 @@
+package io.gossipdiscovery.internal.swim.membership;
+
+import io.gossipdiscovery.internal.shared.UrlParts;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Instance;
+
+import java.net.IDN;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Decides whether the hosts of an instance lead to the same machine for the node that announces it
+ * and for the node that uses it. Otherwise, whoever registers an instance could make callers call
+ * their own machine, or the metadata service of their cloud.
+ *
+ * <p>{@link Instance} checks the syntax of its values, and this class checks what depends on the
+ * two nodes. Every instance passes both checks, whether it comes from a member, from the
+ * application, from a client of a bridge or from another site. No DNS lookup takes place.
+ *
+ * @param owner the address of the node that announces the instance
+ * @param here the address of the node that uses it, which may be the same node
+ */
+public record InstanceHostValidator(Address owner, Address here) {
+    /** The names of loopback in RFC 6761 §6.3 and in the hosts files of common systems. */
+    private static final Pattern LOOPBACK_NAME =
+            Pattern.compile(
+                    "(?i)((.*\\.)?localhost|localhost[46]?(\\.localdomain[46]?)?|ip(6|v6)-(localhost|loopback))\\.?");
+
+    /**
+     * Finds the host of a URL, with or without brackets. The path may be anything. A backslash may
+     * not come before it, because clients disagree about its meaning.
+     */
+    private static final Pattern URL =
+            Pattern.compile(
+                    "(?i)https?://(?:[^/?#@\\\\]*@)?(?:\\[([^]]+)]|([^/?#@:\\\\]+))(?::\\d*)?(?:[/?#].*)?");
+
+    /** A container id that has only digits. It is too large to be read as an IPv4 address. */
+    private static final Pattern CONTAINER_ID = Pattern.compile("[1-9]\\d{11}");
+
+    /** A path without a host. Two slashes would begin a host. */
+    private static final Pattern PATH = Pattern.compile("/(?![/\\\\]).*");
+
+    /** The broadcast address, and the metadata service of AWS for IPv6, which is not link-local. */
+    private static final List<Address> SPECIAL =
+            List.of(Address.of("255.255.255.255", 1), Address.of("fd00:ec2::254", 1));
+
+    /** Returns the rule for the instances that a node announces itself. */
+    public static InstanceHostValidator at(Address node) {
+        return new InstanceHostValidator(node, node);
+    }
+
+    /** Returns why the node must not use an instance, or empty if it may. */
+    public Optional<String> problem(Instance instance) {
+        boolean isHost = !allows(instance.host());
+        String host =
+                isHost ? instance.host() : instance.metadata().get(Instance.MANAGEMENT_ADDRESS);
+        if (host == null || allows(host)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "the %s of %s is '%s', which is a loopback, link-local or multicast address"
+                        .formatted(
+                                isHost ? "host" : "metadata " + Instance.MANAGEMENT_ADDRESS,
+                                instance.service(),
+                                host));
+    }
+
+    /**
+     * Returns whether the node may use a URL. It must be only a path, or have the scheme http or
+     * https and a host that is valid and {@linkplain #allows allowed}.
+     */
+    public boolean allowsUrl(String url) {
+        Matcher parts = URL.matcher(url);
+        if (!parts.matches()) {
+            return PATH.matcher(url).matches();
+        }
+        try {
+            return parts.group(1) != null
+                    ? allows(parts.group(1))
+                    : allowsName(IDN.toASCII(parts.group(2)));
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    /**
+     * Some clients accept host names that {@link java.net.URI} does not, such as those of
+     * containers.
+     */
+    private boolean allowsName(String name) {
+        return CONTAINER_ID.matcher(name).matches() || allows(name.replace('_', 'x'));
+    }
+
+    /** Throws an {@link IllegalArgumentException} if the node must not use an instance. */
+    public void check(Instance instance) {
+        Optional<String> problem = problem(instance);
+        if (problem.isPresent()) {
+            throw new IllegalArgumentException(problem.get());
+        }
+    }
+
+    /** Returns whether a text is a valid host name or IP address that the node may use. */
+    public boolean allows(String host) {
+        if (!UrlParts.isHost(host)) {
+            return false;
+        }
+        // An equal IP address would prove nothing, because the owner can advertise any.
+        boolean isSameMachine = here.isLoopback() && owner.isLoopback();
+        Address ip;
+        try {
+            ip = Address.of(host, owner.port());
+        } catch (IllegalArgumentException e) {
+            return isSameMachine || !LOOPBACK_NAME.matcher(host).matches();
+        }
+        if (SPECIAL.contains(ip.withPort(1))) {
+            return false;
+        }
+        if (ip.inet().isLinkLocalAddress()) {
+            return here.inet().isLinkLocalAddress() && ip.equals(owner); // a cluster on one link
+        }
+        // 0.0.0.0/8 means "this network". ::/96 contains :: and an obsolete form of IPv4 addresses.
+        boolean isZero = ip.isV4() ? ip.ip()[0] == 0 : ip.high() == 0 && ip.low() >>> 32 == 0;
+        return !ip.inet().isMulticastAddress() && (isSameMachine || !(ip.isLoopback() || isZero));
+    }
+}

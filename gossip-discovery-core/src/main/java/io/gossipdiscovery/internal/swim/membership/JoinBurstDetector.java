@@ -1,0 +1,49 @@
+package io.gossipdiscovery.internal.swim.membership;
+
+import io.gossipdiscovery.internal.swim.runtime.Timers;
+import io.gossipdiscovery.internal.swim.runtime.TokenBucket;
+
+/**
+ * Detects when many members join in a short time, during which the cluster counts as "growing". The
+ * protocol then reduces load: it does not gossip about new members, and delays opening the TCP
+ * connections that detect crashes. A node that joins a large cluster also sees it as growing,
+ * because it learns of all members at once.
+ */
+final class JoinBurstDetector {
+    /** More joins per second than this make {@link #isGrowing} true. */
+    private static final int ARRIVALS_PER_SECOND = 10;
+
+    /** Minimum time for which {@link #isGrowing} stays true after a burst of joins. */
+    private static final long MIN_NANOS = 3_000_000_000L;
+
+    /**
+     * After a burst of joins, {@link #isGrowing} stays true for {@link #MIN_NANOS}, plus this time
+     * multiplied by the cluster size, up to {@link #MAX_NANOS}.
+     */
+    private static final long NANOS_PER_MEMBER = 10_000_000L;
+
+    /** Maximum time for which the protocol reduces load after a burst of joins. */
+    private static final long MAX_NANOS = 30_000_000_000L;
+
+    private final Timers timers;
+    private final TokenBucket arrivals;
+    private long endNanos;
+
+    JoinBurstDetector(Timers timers) {
+        this.timers = timers;
+        this.arrivals = new TokenBucket(timers, ARRIVALS_PER_SECOND, ARRIVALS_PER_SECOND, 0);
+    }
+
+    /** Records a join. Called when this node first receives a member's metadata. */
+    void memberArrived(int clusterSize) {
+        if (arrivals.waitNanos(1) > 0) {
+            endNanos =
+                    timers.now() + Math.min(MAX_NANOS, MIN_NANOS + NANOS_PER_MEMBER * clusterSize);
+        }
+        arrivals.spend(1);
+    }
+
+    boolean isGrowing() {
+        return timers.now() < endNanos;
+    }
+}

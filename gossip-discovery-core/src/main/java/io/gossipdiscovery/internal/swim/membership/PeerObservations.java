@@ -1,0 +1,56 @@
+package io.gossipdiscovery.internal.swim.membership;
+
+import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.swim.runtime.Timers;
+
+/**
+ * What this node has observed itself when exchanging packets with a member, such as the time of the
+ * last reply. It is discarded when that member restarts.
+ */
+public final class PeerObservations {
+    /** The value of a round trip that is not known. */
+    public static final long NOT_MEASURED = Long.MAX_VALUE;
+
+    /** How long the latest reply to a ping by UDP took. */
+    public long roundTripNanos = NOT_MEASURED;
+
+    /** Whether the member has answered a probe, which shows that its address is not spoofed. */
+    public boolean hasAnswered;
+
+    /** Whether TCP to the member is known to work. Only then can a refusal indicate a crash. */
+    public boolean hasAcceptedTcp;
+
+    /** When the member last answered a probe, or {@link Timers#NEVER}. */
+    public long answeredNanos = Timers.NEVER;
+
+    /** When the member last refused TCP. Reset to {@link Timers#NEVER} when a probe succeeds. */
+    public long refusedNanos = Timers.NEVER;
+
+    /** When a probe last failed, or {@link Timers#NEVER} if the member has replied since. */
+    public long probeFailedNanos = Timers.NEVER;
+
+    /**
+     * When this node last told the member that it is considered SUSPECT, DEAD or LEFT, so that the
+     * member can refute that. Used to limit how often an extra packet is sent for this purpose.
+     */
+    public long statusSentNanos = Timers.NEVER;
+
+    private final Traffic udp = new Traffic();
+    private final Traffic tcp = new Traffic();
+
+    /**
+     * Records when a packet last arrived from the member and when a ping to it went unanswered, for
+     * either UDP or TCP. Diagnostic clients read these times to find connection problems.
+     */
+    public static final class Traffic {
+        /** When the latest unanswered ping was sent, or {@link Timers#NEVER} if there is none. */
+        public long unansweredNanos = Timers.NEVER;
+
+        /** When a packet of the member last arrived. */
+        public long receivedNanos = Timers.NEVER;
+    }
+
+    public Traffic traffic(TransportKind transport) {
+        return transport == TransportKind.UDP ? udp : tcp;
+    }
+}

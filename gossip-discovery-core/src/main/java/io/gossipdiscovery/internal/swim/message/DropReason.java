@@ -1,0 +1,54 @@
+package io.gossipdiscovery.internal.swim.message;
+
+/** Why a packet was dropped. Each reason has a counter. */
+public enum DropReason {
+    /** The packet ends in the middle of a field. */
+    TRUNCATED,
+    /** A TCP connection that sent nothing, such as a port check. */
+    EMPTY,
+    /** Does not start like a packet of this protocol: another program has sent it. */
+    FOREIGN,
+    /** Comes from a node that has no wire version in common with this one. */
+    VERSION,
+    /**
+     * The checksum does not match: the packet was altered in transit, or it is encrypted and
+     * belongs to a cluster with another name.
+     */
+    CORRUPT,
+    /** Not encrypted, although this node accepts only encrypted packets. */
+    NOT_ENCRYPTED,
+    /** Encrypted with a key that this node does not have. */
+    UNKNOWN_KEY,
+    /** A duplicate or replay of an encrypted packet that was already received. */
+    REPEATED,
+    /** Belongs to another cluster. */
+    CLUSTER,
+    /** Has a message of a later release. Only the message is dropped, not the rumors. */
+    UNKNOWN_MESSAGE,
+    /** Has a valid header, but its contents are invalid. */
+    MALFORMED,
+    /**
+     * A number that orders a member's updates, such as its incarnation or metadata version, exceeds
+     * {@link WireFormat#MAX_COUNTER}.
+     */
+    COUNTER_TOO_HIGH,
+    /** The packet exceeds the maximum size for the transport (UDP or TCP) by which it arrived. */
+    OVERSIZED,
+    /** The packet was meant for another process at this address, for example before a restart. */
+    WRONG_GENERATION,
+    /**
+     * The packet's sender has this node's own address, for example because this node is in its own
+     * seed list.
+     */
+    OWN_ADDRESS,
+    /** Outdated, because it waited in the socket buffer during a long process pause. */
+    STALE,
+    /** A ping request whose sender or target is not a known member. */
+    UNKNOWN_MEMBER,
+    /** This node has reached a limit for members, connections or requests. */
+    CAPACITY,
+    /** A member's metadata does not fit within the memory limit for all metadata. */
+    METADATA_LIMIT,
+    /** A member announces an instance that callers must not use. Only that instance is dropped. */
+    INVALID_INSTANCE
+}

@@ -1,0 +1,123 @@
+package io.gossipdiscovery.internal.swim.sync;
+
+import io.gossipdiscovery.internal.swim.gossip.PacketSender;
+import io.gossipdiscovery.internal.swim.membership.MemberList;
+import io.gossipdiscovery.internal.swim.membership.MemberState;
+import io.gossipdiscovery.internal.swim.runtime.SwimContext;
+import io.gossipdiscovery.internal.swim.runtime.Timers.Timer;
+import io.gossipdiscovery.model.NodeId;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Completes the member list after this node joins, or while many nodes start.
+ *
+ * <p>This node periodically asks a seed for the hash of the seed's member list. A different hash
+ * triggers a sync. While many nodes start, the sync waits until the hash stops changing.
+ */
+final class MemberListCatchUp {
+    /**
+     * How often a new node compares its member list with a seed's, per {@code sync.interval}. Large
+     * clusters compare less often, to limit the seed's load.
+     */
+    private static final int ROUNDS_PER_INTERVAL = 8;
+
+    /**
+     * After joining, each node repeatedly pings a seed to compare member lists. Above this cluster
+     * size, the pause between pings grows with the cluster, to limit the seed's load.
+     */
+    private static final int SMALL_CLUSTER = 128;
+
+    /**
+     * While many nodes are joining, this node postpones syncing until the seed's member list stops
+     * changing. After this many postponements in a row, it syncs anyway.
+     */
+    private static final int MAX_POSTPONEMENTS = 5;
+
+    /**
+     * After joining, this node pings a seed repeatedly to compare their member lists. Each
+     * unanswered ping doubles the pause before the next one, at most this many times.
+     */
+    private static final int MAX_BACKOFF = 3;
+
+    private final SwimContext context;
+    private final MemberList members;
+    private final PacketSender sender;
+    private final Joiner joiner;
+    private final Timer round = new Timer();
+    private int backoff;
+
+    /**
+     * The member that was last pinged for the hash of its member list, or null once it has replied.
+     */
+    private @Nullable NodeId asked;
+
+    private long lastHash;
+    private int postponements;
+
+    MemberListCatchUp(SwimContext context, MemberList members, PacketSender sender, Joiner joiner) {
+        this.context = context;
+        this.members = members;
+        this.sender = sender;
+        this.joiner = joiner;
+    }
+
+    /**
+     * Starts pinging a seed periodically, to find out whether its member list differs from this
+     * node's. The number of pings is limited, and calling this method again restarts the count.
+     */
+    void start() {
+        members.join().startCatchUp();
+        if (!round.isSet()) {
+            scheduleRound();
+        }
+    }
+
+    /**
+     * Returns whether to sync with a peer that has sent the hash of its member list. True if this
+     * class asked for the hash and it differs from this node's. While many nodes start, a hash that
+     * is still changing is ignored a few times.
+     */
+    boolean hashReceived(NodeId node, long viewHash) {
+        boolean areEqual = viewHash == members.viewHash();
+        if (!node.equals(asked)) {
+            return false;
+        }
+        asked = null;
+        boolean mustWait =
+                !areEqual
+                        && members.join().isGrowing()
+                        && viewHash != lastHash
+                        && postponements < MAX_POSTPONEMENTS;
+        postponements = mustWait ? postponements + 1 : 0;
+        lastHash = viewHash;
+        return !areEqual && !mustWait;
+    }
+
+    private void scheduleRound() {
+        long pauseNanos =
+                (context.config().sync().interval().toNanos() << backoff) / ROUNDS_PER_INTERVAL;
+        pauseNanos =
+                pauseNanos
+                        * Math.max(SMALL_CLUSTER, ViewDigest.metadataCount(members))
+                        / SMALL_CLUSTER;
+        context.timers().set(round, context.withJitter(pauseNanos), this::round);
+    }
+
+    private void round() {
+        if (!members.join().isCatchingUp() || !members.self().isLive()) {
+            return;
+        }
+        backoff = asked == null ? 0 : Math.min(backoff + 1, MAX_BACKOFF);
+        scheduleRound();
+        if (members.live().isEmpty()) {
+            return;
+        }
+        members.join().catchUpPingSent();
+        MemberState any = members.sample(1, member -> true).get(0);
+        // After several rounds without a reply, try a random member: the seed may be unreachable.
+        MemberState partner = backoff == MAX_BACKOFF ? any : joiner.firstLiveSeed().orElse(any);
+        asked = partner.id();
+        sender.pingWithoutProbe(partner, false);
+    }
+}

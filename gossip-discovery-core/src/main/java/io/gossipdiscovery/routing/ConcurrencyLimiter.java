@@ -1,0 +1,142 @@
+package io.gossipdiscovery.routing;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The running calls of one instance, and how many it can bear. Not thread-safe.
+ *
+ * <p>The concurrency limit adapts as in TCP Vegas: it grows while answers take about the usual
+ * time, shrinks while they take longer, and is halved by a sign of overload. It applies only to
+ * calls that the instance would take over from a sibling, and never to its own turn.
+ */
+final class ConcurrencyLimiter {
+    /** A call without an end stops counting after this time, or this many usual durations. */
+    private static final int EXPIRY_SECONDS = 10;
+
+    /** An instance has a backlog if a call has been running for this many usual durations. */
+    private static final double BACKLOG_FACTOR = 2;
+
+    /** The limit settles where calls take this many usual durations. */
+    private static final double TARGET_FACTOR = 1.5;
+
+    /** One answer raises the limit by at most this much. */
+    private static final double STEP = 0.05;
+
+    /** The limit stops falling here, so that an instance can take over again in a short time. */
+    private static final double MIN_LIMIT = -1;
+
+    /**
+     * An instance that needs less than this part of the usual duration may not be doing the work.
+     */
+    private static final double TOO_QUICK_FACTOR = 0.25;
+
+    /**
+     * It is too quick only if its typical answer also needs less than this part of the usual one.
+     */
+    private static final double TYPICAL_FACTOR = 0.75;
+
+    /** The average duration of an instance covers about this many answers. */
+    private static final int DURATION_WINDOW = 20;
+
+    /**
+     * This long after a sign of overload, an idle instance may stand in for another level again.
+     */
+    private static final long OVERLOAD_MEMORY_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private final SiblingBaseline group;
+
+    /** The calls in the order of their start. Those that have ended leave when they are first. */
+    private final Queue<Call<?>> started = new ArrayDeque<>();
+
+    private int running;
+    private double limit = 2;
+    private @Nullable Long overloadNanos;
+    private int successes;
+    private double averageNanos;
+    private double averageLog;
+
+    ConcurrencyLimiter(SiblingBaseline group) {
+        this.group = group;
+    }
+
+    void start(Call<?> call) {
+        running(call.startNanos);
+        started.add(call);
+        running++;
+    }
+
+    void end(Call<?> call, Outcome outcome, long nowNanos) {
+        stopCounting(call);
+        if (outcome == Outcome.SUCCESS) {
+            succeeded(Math.max(0, nowNanos - call.startNanos));
+        } else if (outcome.suggestsOverload()) {
+            limit = (limit + MIN_LIMIT) / 2;
+            overloadNanos = nowNanos;
+        }
+    }
+
+    private void succeeded(long durationNanos) {
+        if (group.usualNanos() > 0) {
+            double next = limit + STEP * (1 - durationNanos / (TARGET_FACTOR * group.usualNanos()));
+            // A limit that is far above the actual load has not been tested.
+            limit = Math.max(MIN_LIMIT, Math.min(next, Math.max(limit, 2 * running + 2)));
+        }
+        successes = Math.min(successes + 1, DURATION_WINDOW);
+        averageNanos += (durationNanos - averageNanos) / successes;
+        averageLog += (Math.log1p(durationNanos) - averageLog) / successes;
+    }
+
+    int running(long nowNanos) {
+        double expiry = EXPIRY_SECONDS * Math.max(TimeUnit.SECONDS.toNanos(1), group.usualNanos());
+        for (Call<?> first = started.peek();
+                first != null && (!first.isRunning || nowNanos - first.startNanos > expiry);
+                first = started.peek()) {
+            stopCounting(started.remove());
+        }
+        return running;
+    }
+
+    private void stopCounting(Call<?> call) {
+        if (call.isRunning) {
+            call.isRunning = false;
+            running--;
+        }
+    }
+
+    boolean hasBacklog(long nowNanos) {
+        return running(nowNanos) > 0
+                && nowNanos - started.element().startNanos >= BACKLOG_FACTOR * group.usualNanos();
+    }
+
+    /** Returns whether the instance may get a call in addition to its own turns. */
+    boolean canTakeOver(long nowNanos) {
+        // If a few calls are very long, the latest answers of a healthy instance are often far
+        // below the
+        // average. Its typical answer, the geometric mean, is then still like those of its
+        // siblings.
+        boolean isTooQuick =
+                successes > 0
+                        && averageNanos < TOO_QUICK_FACTOR * group.usualNanos()
+                        && averageLog < group.usualLog() + Math.log(TYPICAL_FACTOR);
+        return running(nowNanos) < limit && !isTooQuick;
+    }
+
+    /**
+     * Returns whether the instance may get a call of another level. It may have no turns of its own
+     * that could raise its limit, so a single call is allowed unless it was overloaded recently.
+     */
+    boolean canStandIn(long nowNanos) {
+        boolean isRested =
+                overloadNanos == null || nowNanos - overloadNanos >= OVERLOAD_MEMORY_NANOS;
+        return canTakeOver(nowNanos) || isRested && running(nowNanos) == 0;
+    }
+
+    /** Returns the average duration of the latest successful calls, or 0 if there was none. */
+    long averageNanos() {
+        return (long) averageNanos;
+    }
+}

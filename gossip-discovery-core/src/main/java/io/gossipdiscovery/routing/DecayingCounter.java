@@ -1,0 +1,21 @@
+package io.gossipdiscovery.routing;
+
+import java.util.concurrent.TimeUnit;
+
+/** Counts the events of about the last ten seconds. Older ones fade away. Not thread-safe. */
+final class DecayingCounter {
+    /** In this time, the weight of an event falls to 1/e. */
+    private static final double FADE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private double count;
+    private long lastNanos;
+
+    void increment(long nowNanos) {
+        count = at(nowNanos) + 1;
+        lastNanos = nowNanos;
+    }
+
+    double at(long nowNanos) {
+        return count == 0 ? 0 : count * Math.exp(-Math.max(0, nowNanos - lastNanos) / FADE_NANOS);
+    }
+}

@@ -1,0 +1,178 @@
+package io.gossipdiscovery.routing;
+
+import io.gossipdiscovery.routing.Caller.Check;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The instances of a service to which a caller cannot connect, and the checks of their connections.
+ * The lock of the caller guards it.
+ *
+ * <p>A failed connection ejects an instance at once. A check then confirms that or ends it, because
+ * the client's failure may be about something else, such as the target of a redirect. Further
+ * checks find out when the instance is back, so that no call has to.
+ */
+final class EjectionTracker {
+    /** The minimum time between two checks of an instance, unless a call to it fails. */
+    private static final long CHECK_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** No ejected instance is checked again while this many checks are running. */
+    private static final int MAX_RUNNING_CHECKS = 4;
+
+    private final long maxNanos;
+
+    /** In the order of their ejection, so that the first one is the first to expire. */
+    private final Set<InstanceRecord> ejected = new LinkedHashSet<>();
+
+    private final List<Check> firstChecks = new ArrayList<>();
+
+    /** The ejected instances in the order in which their next checks are due. */
+    private final Queue<InstanceRecord> waiting = new ArrayDeque<>();
+
+    private int runningChecks;
+    private long version;
+
+    /** Creates an empty set. If the maximum time of an ejection is zero, nothing is ejected. */
+    EjectionTracker(long maxNanos) {
+        this.maxNanos = maxNanos;
+    }
+
+    /** Ends the ejections that have expired. Returns a number that grows with each change. */
+    long version(long nowNanos) {
+        while (!ejected.isEmpty()) {
+            InstanceRecord first = ejected.iterator().next();
+            if (first.ejection != null && nowNanos - first.ejection.sinceNanos() < maxNanos) {
+                break;
+            }
+            end(first, nowNanos);
+        }
+        return version;
+    }
+
+    void callFailed(Call<?> call, ConnectionFailure failure, long nowNanos) {
+        InstanceRecord record = call.record;
+        // If the instance answers other calls meanwhile, this application may just be overloaded.
+        if (failure != ConnectionFailure.REFUSED && record.hasAnsweredSince(call.startNanos)) {
+            return;
+        }
+        if (maxNanos > 0) {
+            eject(record, failure, nowNanos);
+            check(record, failure, nowNanos);
+        }
+    }
+
+    void callAnswered(Call<?> call, long nowNanos) {
+        InstanceRecord record = call.record;
+        record.answeredNanos = nowNanos;
+        Ejection ejection = record.ejection;
+        // A server that is stopping still answers the calls that it has accepted earlier.
+        if (ejection != null && call.startNanos - ejection.sinceNanos() >= 0) {
+            end(record, nowNanos);
+            if (ejection.failure() != ConnectionFailure.REFUSED) {
+                endAllButRefused(nowNanos);
+            }
+        }
+    }
+
+    /** Asks for a check of an instance against which nothing is known, unless it just had one. */
+    void checkIfDue(InstanceRecord record, ConnectionFailure expected, long nowNanos) {
+        if (maxNanos > 0 && isDue(record, nowNanos)) {
+            check(record, expected, nowNanos);
+        }
+    }
+
+    private void check(InstanceRecord record, ConnectionFailure seen, long nowNanos) {
+        if (!record.hasCheck) {
+            record.hasCheck = true;
+            firstChecks.add(new Check(record, seen, nowNanos));
+        }
+    }
+
+    private static boolean isDue(InstanceRecord record, long nowNanos) {
+        return record.checkedNanos == null
+                || nowNanos - record.checkedNanos >= CHECK_INTERVAL_NANOS;
+    }
+
+    List<Check> startChecks(long nowNanos) {
+        if (firstChecks.isEmpty() && waiting.isEmpty()) {
+            return List.of();
+        }
+        List<Check> due = new ArrayList<>(firstChecks);
+        firstChecks.clear();
+        while (!waiting.isEmpty()
+                && runningChecks + due.size() < MAX_RUNNING_CHECKS
+                && isDue(waiting.element(), nowNanos)) {
+            InstanceRecord record = waiting.remove();
+            if (record.ejection != null && !record.hasCheck) {
+                record.hasCheck = true;
+                due.add(new Check(record, record.ejection.failure(), nowNanos));
+            }
+        }
+        runningChecks += due.size();
+        return due;
+    }
+
+    /** Takes the result of a check. Returns true if it has confirmed a new ejection. */
+    boolean checked(Check check, @Nullable ConnectionFailure failure, long nowNanos) {
+        InstanceRecord record = check.record;
+        runningChecks--;
+        record.hasCheck = false;
+        record.checkedNanos = nowNanos;
+        waiting.remove(record);
+        if (failure == null || record.isGone) {
+            end(record, nowNanos);
+            return false;
+        }
+        if (failure != ConnectionFailure.REFUSED && record.hasAnsweredSince(check.startNanos)) {
+            endAllButRefused(nowNanos);
+            return false;
+        }
+        boolean isNew = !record.isEjectionConfirmed;
+        eject(record, failure, nowNanos);
+        record.isEjectionConfirmed = true;
+        waiting.add(record);
+        return isNew;
+    }
+
+    private void eject(InstanceRecord record, ConnectionFailure failure, long nowNanos) {
+        if (record.ejection != null) {
+            record.ejection = record.ejection.failedAgain(failure, nowNanos);
+        } else {
+            record.ejection = new Ejection(failure, 1, nowNanos, nowNanos);
+            ejected.add(record);
+            version++;
+        }
+    }
+
+    void end(InstanceRecord record, long nowNanos) {
+        if (ejected.remove(record)) {
+            if (record.isEjectionConfirmed) {
+                record.trust.restart(nowNanos);
+            }
+            record.ejection = null;
+            record.isEjectionConfirmed = false;
+            version++;
+        }
+    }
+
+    /**
+     * An instance has answered although connections to it had failed without a refusal. So the
+     * fault was probably the caller's, such as its name server, or checks cannot go the way of
+     * calls, as with a proxy. In both cases, the other instances were ejected for no good reason.
+     */
+    private void endAllButRefused(long nowNanos) {
+        for (InstanceRecord record : List.copyOf(ejected)) {
+            if (record.ejection != null && record.ejection.failure() != ConnectionFailure.REFUSED) {
+                end(record, nowNanos);
+            }
+        }
+    }
+}

@@ -1,0 +1,106 @@
+package io.gossipdiscovery.routing;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * How far a caller relies on an instance when it divides calls among priorities, from 0 to 1. It is
+ * an absolute measure, whereas {@link OutlierDetector} compares an instance with its siblings. Not
+ * thread-safe.
+ *
+ * <p>Trust drops to 0 if most calls fail. It returns gradually, so that a cold JVM does not get all
+ * calls at once, and more slowly after each relapse.
+ */
+final class HealthScore {
+    /** The failure rate is a moving average over about this many calls. */
+    private static final double WINDOW = 10;
+
+    /** Above this failure rate, an instance is failing. Seven failures in a row reach it. */
+    private static final double FAILING_RATE = 0.5;
+
+    /** Below this failure rate, an instance has recovered. */
+    static final double RECOVERED_RATE = 0.25;
+
+    /**
+     * A level is no help for another one if its rate of declined calls is higher by more than this.
+     */
+    static final double MAX_EXTRA_DECLINE_RATE = 0.5;
+
+    /** The trust in an instance that has just recovered. */
+    private static final double FIRST_VALUE = 0.05;
+
+    /** The time in which trust returns. It doubles with each relapse. */
+    private static final long FIRST_RAMP_NANOS = TimeUnit.SECONDS.toNanos(20);
+
+    /** The time stops doubling at this length. */
+    private static final long MAX_RAMP_NANOS = TimeUnit.MINUTES.toNanos(5);
+
+    /** A recovery within this time after the previous one means that there was a relapse. */
+    private static final long RELAPSE_NANOS = TimeUnit.MINUTES.toNanos(10);
+
+    private double failureRate;
+
+    /** The part of its other answers in which the instance has not done the work, as with a 404. */
+    private double declineRate;
+
+    private boolean isFailing;
+    private long rampStartNanos;
+
+    /** Zero if trust was never lost. */
+    private long rampNanos;
+
+    double at(long nowNanos) {
+        if (isFailing) {
+            return 0;
+        }
+        long elapsed = Math.max(0, nowNanos - rampStartNanos);
+        return elapsed >= rampNanos ? 1 : Math.max(FIRST_VALUE, (double) elapsed / rampNanos);
+    }
+
+    double declineRate() {
+        return declineRate;
+    }
+
+    /** Returns whether its calls have shown something that only further calls can disprove. */
+    boolean needsTrial() {
+        return failureRate >= RECOVERED_RATE || declineRate > MAX_EXTRA_DECLINE_RATE;
+    }
+
+    void addAnswer(boolean isDeclined) {
+        declineRate += ((isDeclined ? 1 : 0) - declineRate) / WINDOW;
+    }
+
+    double failureRate() {
+        return failureRate;
+    }
+
+    /**
+     * Takes the end of a call. If the calls to all siblings have been failing, one fault of this
+     * instance is enough, so that a large site is left almost as quickly as a small one.
+     *
+     * @param faultsInARow 0 if the call had no fault. Otherwise, the length of the series of faults
+     *     that the instance and its siblings have together
+     */
+    void add(long faultsInARow, long nowNanos) {
+        failureRate += ((faultsInARow > 0 ? 1 : 0) - failureRate) / WINDOW;
+        double rateOfSeries = faultsInARow > 1 ? 1 - Math.pow(1 - 1 / WINDOW, faultsInARow) : 0;
+        if (rateOfSeries > FAILING_RATE) {
+            failureRate = Math.max(failureRate, rateOfSeries);
+        }
+        if (failureRate > FAILING_RATE) {
+            isFailing = true;
+        } else if (isFailing && failureRate < RECOVERED_RATE) {
+            restart(nowNanos);
+        }
+    }
+
+    /** Lets trust grow again from its first value. */
+    void restart(long nowNanos) {
+        boolean isRelapse = rampNanos > 0 && nowNanos - rampStartNanos < RELAPSE_NANOS;
+        rampNanos = isRelapse ? Math.min(2 * rampNanos, MAX_RAMP_NANOS) : FIRST_RAMP_NANOS;
+        rampStartNanos = nowNanos;
+        if (isFailing) {
+            isFailing = false;
+            failureRate = Math.min(failureRate, RECOVERED_RATE);
+        }
+    }
+}

@@ -1,0 +1,234 @@
+package io.gossipdiscovery.routing;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.function.DoubleSupplier;
+import java.util.function.Function;
+
+/**
+ * Instances that share their calls equally while all of them are well: those with the same
+ * priority, rank and site. A level chooses among them. The lock of the caller guards it.
+ *
+ * <p>The rule is round robin. An instance hands its turn over only if it is suspected or has a
+ * backlog, and only to a sibling that is better and has room. So quick wrong answers attract no
+ * calls, and healthy instances are not overloaded with the calls of a sick one.
+ */
+final class PriorityGroup<T> {
+    /**
+     * An instance asks at most this many siblings to take over, so the cost of a call is constant.
+     */
+    private static final int MAX_ASKED = 5;
+
+    /**
+     * After a handover, a random member gets an extra turn with this probability. If requests
+     * alternate, such as a GET that finds nothing and a POST, round robin gives each kind to the
+     * same instance, which then looks bad. An extra turn shifts that pattern, and favors nobody.
+     */
+    private static final double EXTRA_TURN_CHANCE = 0.5;
+
+    /** Differences of suspicion up to this value are put down to chance. */
+    private static final double TOLERATED_SUSPICION = 1;
+
+    /** A candidate with the record of its process. An ingress may be several members. */
+    record Member<T>(Candidate<T> candidate, InstanceRecord record) {}
+
+    final List<Member<T>> members;
+
+    /**
+     * The members inside the preferred zone and those outside it, as two levels. Empty unless there
+     * are both.
+     */
+    final List<PriorityGroup<T>> zones;
+
+    /** Whether this is one of the {@link #zones} of another level. */
+    final boolean isZone;
+
+    /** The members without repetitions. Null until it is needed. */
+    private @Nullable List<Member<T>> distinct;
+
+    private PriorityGroup(List<Member<T>> members, boolean isZone) {
+        this.members = members;
+        this.isZone = isZone;
+        List<Member<T>> near = members.stream().filter(it -> it.candidate.isInZone()).toList();
+        if (near.isEmpty() || near.size() == members.size()) {
+            zones = List.of();
+        } else {
+            List<Member<T>> far = members.stream().filter(it -> !it.candidate.isInZone()).toList();
+            zones = List.of(new PriorityGroup<>(near, true), new PriorityGroup<>(far, true));
+        }
+    }
+
+    /** Returns the levels of these members in the order in which they get calls. */
+    static <T> List<PriorityGroup<T>> of(List<Member<T>> members) {
+        return split(members, Member::candidate).stream()
+                .map(it -> new PriorityGroup<>(it, false))
+                .toList();
+    }
+
+    /** Sorts elements by the levels of their candidates. Sites keep their order. */
+    static <E> List<List<E>> split(List<E> elements, Function<E, Candidate<?>> candidate) {
+        List<List<E>> levels = new ArrayList<>();
+        for (E element : elements) {
+            int index = levels.size() - 1;
+            while (index >= 0
+                    && !candidate
+                            .apply(element)
+                            .isOnLevelOf(candidate.apply(levels.get(index).get(0)))) {
+                index--;
+            }
+            if (index < 0) {
+                index = levels.size();
+                levels.add(new ArrayList<>());
+            }
+            levels.get(index).add(element);
+        }
+        levels.sort(
+                Comparator.comparing(
+                        level -> candidate.apply(level.get(0)),
+                        Comparator.<Candidate<?>, Priority>comparing(Candidate::priority)
+                                .thenComparingInt(Candidate::rank)));
+        return levels;
+    }
+
+    Priority priority() {
+        return members.get(0).candidate.priority();
+    }
+
+    String site() {
+        return members.get(0).candidate.site();
+    }
+
+    int siteWeight() {
+        return members.get(0).candidate.siteWeight();
+    }
+
+    /** Returns the number of instances, or the limit if there are more. */
+    int instances(int limit) {
+        return limit == 1 ? 1 : Math.min(limit, distinct().size());
+    }
+
+    /**
+     * Returns the sum of the trust in the instances, up to a limit. While even the best instance is
+     * trusted only in part, the limit is lower by that part, so that a large level gets its calls
+     * back as gradually as a small one.
+     */
+    double trust(int limit, long nowNanos) {
+        if (limit == 1 && members.get(0).record.trust.at(nowNanos) == 1) {
+            return 1;
+        }
+        List<Member<T>> instances = distinct();
+        double sum = 0;
+        double best = 0;
+        for (int i = 0; i < instances.size() && (sum < limit || best < 1); i++) {
+            double trust = instances.get(i).record.trust.at(nowNanos);
+            sum += trust;
+            best = Math.max(best, trust);
+        }
+        return Math.min(sum, limit * best);
+    }
+
+    /** A weight lists an instance several times, but does not let it replace a missing one. */
+    private List<Member<T>> distinct() {
+        if (distinct == null) {
+            Set<T> seen = Collections.newSetFromMap(new IdentityHashMap<>(members.size()));
+            distinct = members.stream().filter(it -> seen.add(it.candidate.instance())).toList();
+        }
+        return distinct;
+    }
+
+    /** Returns the average failure rate of the members. */
+    double failureRate() {
+        double sum = 0;
+        for (Member<T> member : members) {
+            sum += member.record.trust.failureRate();
+        }
+        return sum / members.size();
+    }
+
+    /**
+     * Returns whether this level declines far more requests than another one, as an ingress without
+     * the route does. It has no failures then, but cannot do the other's work.
+     */
+    boolean declinesMoreThan(PriorityGroup<?> other) {
+        return declineRate() > other.declineRate() + HealthScore.MAX_EXTRA_DECLINE_RATE;
+    }
+
+    private double declineRate() {
+        double sum = 0;
+        for (Member<T> member : members) {
+            sum += member.record.trust.declineRate();
+        }
+        return sum / members.size();
+    }
+
+    boolean hasOnly(Collection<Target> targets) {
+        return !targets.isEmpty()
+                && members.stream().allMatch(it -> targets.contains(it.record.target));
+    }
+
+    /**
+     * Advances the round robin, and returns the position of the next member that is not excluded.
+     */
+    int nextRoundRobin(Collection<Target> excluded, DoubleSupplier random) {
+        InstanceRecord keeper = members.get(0).record;
+        // As in Spring's round robin, a list with one instance does not move the turn.
+        int turn = 0;
+        if (members.size() > 1) {
+            turn =
+                    keeper.insertsTurn
+                            ? (int) (random.getAsDouble() * members.size())
+                            : keeper.turn++;
+            keeper.insertsTurn = false;
+        }
+        int first = Math.floorMod(turn, members.size());
+        for (int i = 0; i < members.size(); i++) {
+            int position = (first + i) % members.size();
+            if (!excluded.contains(members.get(position).record.target)) {
+                return position;
+            }
+        }
+        return first;
+    }
+
+    /** Returns the sibling that takes over the turn of the member at a position, or that member. */
+    Member<T> handOver(
+            int position, Collection<Target> excluded, DoubleSupplier random, long nowNanos) {
+        InstanceRecord own = members.get(position).record;
+        double suspicion = own.detector.suspicion(nowNanos);
+        boolean hasBacklog = own.load.hasBacklog(nowNanos);
+        int siblings = members.size() - 1;
+        if (siblings == 0 || suspicion <= TOLERATED_SUSPICION && !hasBacklog) {
+            return members.get(position);
+        }
+        // With this margin, an instance whose suspicion is higher by d keeps e^(1-d) of its turns.
+        double margin = TOLERATED_SUSPICION - Math.log(1 - random.getAsDouble());
+        int first = (int) (random.getAsDouble() * siblings);
+        for (int i = 0; i < Math.min(MAX_ASKED, siblings); i++) {
+            int offset =
+                    siblings > MAX_ASKED
+                            ? (int) (random.getAsDouble() * siblings)
+                            : (first + i) % siblings;
+            Member<T> sibling = members.get((position + 1 + offset) % members.size());
+            InstanceRecord other = sibling.record;
+            double difference = suspicion - other.detector.suspicion(nowNanos);
+            boolean isLessBusy =
+                    hasBacklog
+                            && difference >= -TOLERATED_SUSPICION
+                            && other.load.running(nowNanos) < own.load.running(nowNanos);
+            if ((difference > margin || isLessBusy)
+                    && other.load.canTakeOver(nowNanos)
+                    && !excluded.contains(other.target)) {
+                members.get(0).record.insertsTurn |= random.getAsDouble() < EXTRA_TURN_CHANCE;
+                return sibling;
+            }
+        }
+        return members.get(position);
+    }
+}

@@ -1,0 +1,106 @@
+package io.gossipdiscovery.routing;
+
+import io.gossipdiscovery.routing.PriorityGroup.Member;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.DoubleSupplier;
+
+/**
+ * The rare calls that find out whether a level which has lost its calls has recovered. The lock of
+ * the caller guards it.
+ *
+ * <p>After a good trial, the next one follows at once and goes to the same instance, until that is
+ * trusted again. So a recovery is confirmed soon, and a lasting failure costs few calls.
+ */
+final class RecoveryTrials {
+    /** One call in this many may be a trial. */
+    private static final int CALLS_PER_TRIAL = 200;
+
+    /** If calls are rare, a trial is due after this time. */
+    private static final long INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    private final DoubleSupplier random;
+
+    /** 0 if the current call may be a trial, and -1 if an earlier one could have been. */
+    private int callsUntilTrial;
+
+    private long lastNanos;
+
+    /** The instance of the latest trial, unless that has failed. */
+    private @Nullable InstanceRecord latest;
+
+    private boolean isRunning;
+
+    RecoveryTrials(DoubleSupplier random) {
+        this.random = random;
+    }
+
+    void countCall(long nowNanos) {
+        boolean isTime = callsUntilTrial > 0 && nowNanos - lastNanos >= INTERVAL_NANOS;
+        callsUntilTrial = isTime ? 0 : Math.max(-1, callsUntilTrial - 1);
+    }
+
+    /** Returns whether a trial was due, but the instances of the call had none to test. */
+    boolean isOverdue() {
+        return callsUntilTrial < 0;
+    }
+
+    /**
+     * Starts a trial if one is due, and returns its instance. Only levels are tested that would get
+     * calls if they were well.
+     */
+    <T> @Nullable Member<T> start(
+            List<PriorityGroup<T>> levels, double[] shares, int needed, long nowNanos) {
+        if (callsUntilTrial > 0) {
+            return null;
+        }
+        List<Member<T>> failing = new ArrayList<>();
+        double trusted = 0;
+        for (int i = 0; i < shares.length && trusted < needed; i++) {
+            PriorityGroup<T> level = levels.get(i);
+            boolean hasCalls = shares[i] > 0 && TrafficSplit.substitute(levels, level, nowNanos) == level;
+            if (hasCalls) {
+                trusted += level.trust(needed, nowNanos);
+            } else if (level.failureRate() >= HealthScore.RECOVERED_RATE
+                    || level.declinesMoreThan(levels.get(0))) {
+                failing.addAll(level.members);
+            }
+        }
+        return startAmong(failing, nowNanos);
+    }
+
+    /** Starts a trial of one of these instances, unless none of them is failing. */
+    <T> @Nullable Member<T> startAmong(List<Member<T>> members, long nowNanos) {
+        List<Member<T>> failing =
+                members.stream().filter(it -> it.record().trust.needsTrial()).toList();
+        if (failing.isEmpty()) {
+            return null;
+        }
+        Member<T> any = failing.get((int) (random.getAsDouble() * failing.size()));
+        Member<T> chosen =
+                failing.stream().filter(it -> it.record() == latest).findFirst().orElse(any);
+        latest = chosen.record();
+        isRunning = true;
+        callsUntilTrial = CALLS_PER_TRIAL;
+        lastNanos = nowNanos;
+        return chosen;
+    }
+
+    void callEnded(InstanceRecord record, Outcome outcome) {
+        if (isRunning && record == latest) {
+            isRunning = false;
+            boolean hasFailedBefore = record.trust.failureRate() >= HealthScore.RECOVERED_RATE;
+            if (outcome.isFault()
+                    || outcome == Outcome.ABANDONED
+                    || outcome != Outcome.SUCCESS && !hasFailedBefore) {
+                latest = null;
+            } else {
+                callsUntilTrial = 1;
+            }
+        }
+    }
+}

@@ -1,0 +1,78 @@
+package io.gossipdiscovery.routing;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * What is normal for a group of instances that should answer alike: those of one site and one API
+ * version. Not thread-safe.
+ */
+final class SiblingBaseline {
+    /** The usual duration is an average over about this time. */
+    private static final double USUAL_OVER_NANOS = TimeUnit.MINUTES.toNanos(10);
+
+    /**
+     * A longer pause between two calls counts as this long, so that no call outweighs the others.
+     */
+    private static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /** The usual duration is not used to call an answer slow until there were this many. */
+    private static final int MIN_SUCCESSES = 10;
+
+    /** An answer is slow if it takes more than this many times the usual duration. */
+    private static final double SLOW_FACTOR = 4;
+
+    /** A shorter call does not count as hanging, however fast the answers usually are. */
+    private static final long MIN_HANGING_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    /** The sums of the counts that each member's {@link OutlierDetector} keeps. */
+    double calls;
+
+    double badCalls;
+    final DecayingCounter recentCalls = new DecayingCounter();
+    final DecayingCounter recentBadCalls = new DecayingCounter();
+
+    /** The number of the latest calls to any member that have all ended with a fault. */
+    long faultsInARow;
+
+    private double usualNanos;
+    private double usualLog;
+    private long successes;
+    private long lastSuccessNanos;
+
+    /** Returns the average duration of a successful call, or 0 if there was none. */
+    double usualNanos() {
+        return usualNanos;
+    }
+
+    /** Returns the average logarithm of the duration, which rare long calls hardly change. */
+    double usualLog() {
+        return usualLog;
+    }
+
+    /** Returns whether a call has run for less than half the time that a typical success takes. */
+    boolean isEarly(long durationNanos) {
+        return usualNanos > 0 && 2.0 * durationNanos < Math.exp(usualLog);
+    }
+
+    /** Returns the duration above which an answer is slow. */
+    double slowNanos() {
+        return SLOW_FACTOR * usualNanos;
+    }
+
+    /** Returns whether a call has run for so long that no answer is to be expected. */
+    boolean isHanging(long durationNanos) {
+        return durationNanos > Math.max(MIN_HANGING_NANOS, slowNanos());
+    }
+
+    boolean isSlow(long durationNanos) {
+        return successes > MIN_SUCCESSES && durationNanos > slowNanos();
+    }
+
+    void addSuccess(long durationNanos, long nowNanos) {
+        long pause = Math.min(MAX_PAUSE_NANOS, nowNanos - lastSuccessNanos);
+        double weight = Math.max(1.0 / ++successes, pause / USUAL_OVER_NANOS);
+        usualNanos += weight * (durationNanos - usualNanos);
+        usualLog += weight * (Math.log1p(durationNanos) - usualLog);
+        lastSuccessNanos = nowNanos;
+    }
+}

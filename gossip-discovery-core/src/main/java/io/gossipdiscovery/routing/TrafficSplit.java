@@ -1,0 +1,121 @@
+package io.gossipdiscovery.routing;
+
+import io.gossipdiscovery.model.SiteLink;
+
+import java.util.Arrays;
+import java.util.List;
+
+/** Divides the calls to a service among its levels, by the {@link HealthScore} in their instances. */
+final class TrafficSplit {
+    /** Two levels fail alike unless their failure rates differ by more than this. */
+    private static final double CLEAR_DIFFERENCE = 0.25;
+
+    private TrafficSplit() {}
+
+    /**
+     * Returns the part of the calls that each level gets. The parts add up to 1.
+     *
+     * <p>The starting point is the list of a discovery client: the first level, and standby
+     * instances in place of missing ones. Each instance that is not trusted then gives its part to
+     * a trusted instance that has none yet, unless that one's level fails about as often. So if all
+     * levels fail alike, the calls stay where they were. Finally, a site that is being drained
+     * passes a part of its calls on.
+     *
+     * @param needed the number of trusted instances that can take all calls
+     */
+    static double[] of(List<? extends PriorityGroup<?>> levels, int needed, long nowNanos) {
+        double[] shares = new double[levels.size()];
+        int listed = 0;
+        for (int i = 0; i < shares.length && listed < needed; i++) {
+            if (i == 0 || levels.get(i).priority() != Priority.LAST_RESORT) {
+                shares[i] = levels.get(i).instances(needed - listed);
+                listed += (int) shares[i];
+            }
+        }
+        for (int from = 0; from < shares.length; from++) {
+            if (shares[from] > 0) {
+                moveUntrusted(levels, from, shares, needed, nowNanos);
+            }
+        }
+        for (int from = 0; from < shares.length; from++) {
+            applySiteWeight(levels, from, shares);
+        }
+        double sum = listed;
+        Arrays.setAll(shares, i -> shares[i] / sum);
+        return shares;
+    }
+
+    /** Prefers a later site to an earlier level, which is short of instances. */
+    private static void applySiteWeight(
+            List<? extends PriorityGroup<?>> levels, int from, double[] shares) {
+        PriorityGroup<?> drained = levels.get(from);
+        for (int step = 1;
+                step < shares.length && drained.siteWeight() < SiteLink.FULL_WEIGHT;
+                step++) {
+            int to = (from + step) % shares.length;
+            PriorityGroup<?> level = levels.get(to);
+            if (level.priority() != Priority.LAST_RESORT
+                    && level.siteWeight() > drained.siteWeight()
+                    && level.failureRate() < HealthScore.RECOVERED_RATE
+                    && !level.declinesMoreThan(drained)) {
+                double kept = shares[from] * drained.siteWeight() / SiteLink.FULL_WEIGHT;
+                shares[to] += shares[from] - kept;
+                shares[from] = kept;
+                return;
+            }
+        }
+    }
+
+    private static void moveUntrusted(
+            List<? extends PriorityGroup<?>> levels, int from, double[] shares, int needed, long nowNanos) {
+        double trusted = levels.get(from).trust(needed, nowNanos);
+        if (shares[from] <= trusted) {
+            return;
+        }
+        double alike =
+                Math.max(HealthScore.RECOVERED_RATE, levels.get(from).failureRate() - CLEAR_DIFFERENCE);
+        for (int to = 0; to < shares.length && shares[from] > trusted; to++) {
+            PriorityGroup<?> level = levels.get(to);
+            if (level.priority() != Priority.LAST_RESORT
+                    && level.failureRate() < alike
+                    && !level.declinesMoreThan(levels.get(from))) {
+                double spare = Math.max(0, level.trust(needed, nowNanos) - shares[to]);
+                double kept = Math.max(trusted, shares[from] - spare);
+                shares[to] += shares[from] - kept;
+                shares[from] = kept;
+            }
+        }
+    }
+
+    /**
+     * Returns the level that takes the share of another one as far as it has room. That is the
+     * level itself, unless none of its instances is trusted and another level fails clearly less
+     * often.
+     */
+    static <T> PriorityGroup<T> substitute(List<PriorityGroup<T>> levels, PriorityGroup<T> own, long nowNanos) {
+        PriorityGroup<T> best = own;
+        if (own.trust(1, nowNanos) == 0) {
+            for (PriorityGroup<T> level : levels) {
+                boolean isBetter = level.failureRate() < best.failureRate() - CLEAR_DIFFERENCE;
+                best = isBetter && !level.declinesMoreThan(own) ? level : best;
+            }
+        }
+        return best;
+    }
+
+    /**
+     * Returns the index that a number from 0 to 1 selects, if each index has a range as wide as its
+     * share.
+     */
+    static int draw(double[] shares, double fraction) {
+        int last = 0;
+        double left = fraction;
+        for (int i = 0; i < shares.length && left >= 0; i++) {
+            if (shares[i] > 0) {
+                last = i;
+                left -= shares[i];
+            }
+        }
+        return last;
+    }
+}

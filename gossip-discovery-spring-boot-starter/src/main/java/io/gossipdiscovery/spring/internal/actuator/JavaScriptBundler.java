@@ -1,0 +1,85 @@
+package io.gossipdiscovery.spring.internal.actuator;
+
+import java.net.URI;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Joins ES modules into one script, in which each module keeps its own scope.
+ *
+ * <p>A browser imports modules only from URLs. The cluster page has none but its own, because it
+ * does not know the path at which a gateway shows it.
+ *
+ * <p>Modules may use {@code import { a, b } from './file.js';}, {@code export function} and {@code
+ * export const}, and must not form a cycle. Then the script behaves as the modules do.
+ */
+final class JavaScriptBundler {
+    private static final Pattern IMPORT =
+            Pattern.compile("(?m)^import (\\{(?:\\s*\\w+,)*\\s*\\w*\\s*}) from '(\\.[^']+)';");
+    private static final Pattern EXPORT =
+            Pattern.compile("(?m)^export ((?:const|function|async function) (\\w+))");
+    private static final Pattern ANY_IMPORT_OR_EXPORT = Pattern.compile("(?m)^(im|ex)port\\b.*");
+
+    /** A JSDoc comment on lines of its own. A browser does not need it. */
+    private static final Pattern JSDOC =
+            Pattern.compile("(?m)^ */\\*\\*[^*]*+(?:\\*(?!/)[^*]*+)*+\\*/\\R");
+
+    private final UnaryOperator<String> files;
+    private final Set<String> started = new HashSet<>();
+    private final Set<String> finished = new HashSet<>();
+    private final StringBuilder script = new StringBuilder("const modules = {};\n");
+
+    private JavaScriptBundler(UnaryOperator<String> files) {
+        this.files = files;
+    }
+
+    /**
+     * Returns a script that runs a module after all that it imports.
+     *
+     * @param files returns the content of the file at a path
+     * @throws IllegalStateException if a module breaks the rules above
+     */
+    static String link(String main, UnaryOperator<String> files) {
+        JavaScriptBundler linker = new JavaScriptBundler(files);
+        linker.add(main);
+        return linker.script.toString();
+    }
+
+    private void add(String module) {
+        if (finished.contains(module)) {
+            return;
+        }
+        if (!started.add(module)) {
+            throw new IllegalStateException(module + " is part of a cycle of imports");
+        }
+        String source = JSDOC.matcher(files.apply(module)).replaceAll("");
+        String code = IMPORT.matcher(source).replaceAll(it -> addImport(module, it));
+        String exports =
+                EXPORT.matcher(code)
+                        .results()
+                        .map(export -> export.group(2))
+                        .collect(Collectors.joining(", "));
+        code = EXPORT.matcher(code).replaceAll("$1");
+        Matcher other = ANY_IMPORT_OR_EXPORT.matcher(code);
+        if (other.find()) {
+            throw new IllegalStateException(
+                    module + " has a form that JavaScriptBundler does not support: " + other.group());
+        }
+        script.append(
+                "modules['%s'] = (() => {\n%s\nreturn { %s };\n})();\n"
+                        .formatted(module, code, exports));
+        finished.add(module);
+    }
+
+    /** Adds the imported module, and returns what replaces the import declaration. */
+    private String addImport(String importer, MatchResult declaration) {
+        String module = URI.create(importer).resolve(declaration.group(2)).toString();
+        add(module);
+        return "const " + declaration.group(1) + " = modules['" + module + "'];";
+    }
+}

@@ -1,0 +1,29 @@
+package io.gossipdiscovery.spring.internal.discovery;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.NodeMetadata;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Finds the member that an entry of the history names for calls to an instance. */
+public final class HistoryMemberLookup {
+    private HistoryMemberLookup() {}
+
+    /** Returns the node of an instance for the log, or its site if it runs in another one. */
+    public static Object where(CatalogEntry entry) {
+        return entry.site().isPresent() ? entry.site().get() : entry.node();
+    }
+
+    /** A held instance gets a member with its own name, so that its holder is not blamed. */
+    public static Optional<Member> of(GossipDiscovery node, CatalogEntry entry) {
+        if (entry.isHeld()) {
+            NodeMetadata only = new NodeMetadata(1, new TreeMap<>(), List.of(entry.instance()));
+            return Optional.of(new Member(entry.node(), entry.status(), 0, Optional.of(only)));
+        }
+        return node.members().stream().filter(it -> it.id().equals(entry.node())).findAny();
+    }
+}

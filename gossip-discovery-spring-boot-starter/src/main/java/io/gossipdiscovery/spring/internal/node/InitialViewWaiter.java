@@ -1,0 +1,158 @@
+package io.gossipdiscovery.spring.internal.node;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.internal.shared.TextSanitizer;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.util.ClassUtils;
+
+import reactor.core.scheduler.Schedulers;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+
+/**
+ * Lets lookups wait until a node that has just started knows what its seeds know. The time limit
+ * counts once from the start of the node, however many lookups there are. Thread-safe.
+ */
+public final class InitialViewWaiter {
+    /** The time limit if {@code join.timeout} is shorter. */
+    private static final Duration MIN_WAIT = Duration.ofSeconds(2);
+
+    /** The lowest time limit once a peer has answered, because its view is then on the way. */
+    private static final long MIN_NANOS_WITH_PEER = TimeUnit.SECONDS.toNanos(5);
+
+    /** Maximum number of services that warnings name. Further services cause no warning. */
+    private static final int MAX_WARNINGS = 64;
+
+    /** How often a waiting lookup checks whether it may continue. */
+    public static final Duration POLL_INTERVAL = Duration.ofMillis(5);
+
+    private static final boolean HAS_REACTOR =
+            ClassUtils.isPresent(
+                    "reactor.core.scheduler.Schedulers", InitialViewWaiter.class.getClassLoader());
+
+    private static final Logger log = LoggerFactory.getLogger(InitialViewWaiter.class);
+
+    private final GossipDiscovery node;
+    private final Duration joinTimeout;
+    private final long startNanos = System.nanoTime();
+    private final Set<String> warned = ConcurrentHashMap.newKeySet();
+    private volatile boolean isOver;
+    private volatile boolean hasView;
+
+    public InitialViewWaiter(GossipDiscovery node, Duration joinTimeout) {
+        this.node = node;
+        this.joinTimeout = joinTimeout;
+    }
+
+    /** Returns how long lookups wait for a seed that does not answer. */
+    public static Duration limit(Duration joinTimeout) {
+        return joinTimeout.compareTo(MIN_WAIT) > 0 ? joinTimeout : MIN_WAIT;
+    }
+
+    /** Returns the time since the start of the node. */
+    public Duration elapsed() {
+        return Duration.ofNanos(System.nanoTime() - startNanos);
+    }
+
+    /**
+     * Returns whether {@link #await} returns at once on any thread.
+     *
+     * @param service the service that is looked up, or null if the caller asks for all of them
+     */
+    public boolean isReady(@Nullable String service) {
+        if (!isOver && !isExpected()) {
+            isOver = true;
+        }
+        return isOver && (elapsed().compareTo(limit(joinTimeout)) >= 0 || !isInDoubt(service));
+    }
+
+    /**
+     * Waits for the first view. Also returns if the node stops or the thread is interrupted, and
+     * never blocks an event loop. If there is no view by then, logs a warning.
+     *
+     * @param service the service that is looked up, or null if the caller asks for all of them
+     */
+    public void await(@Nullable String service) {
+        while (!isReady(service) && canBlock()) {
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+        }
+        if (hasView) {
+            return;
+        }
+        if (!node.diagnostics().hasView() || isInDoubt(service)) {
+            warn(service);
+        } else if (elapsed().compareTo(limit(joinTimeout)) >= 0 && !isInDoubt(null)) {
+            hasView = true;
+        }
+    }
+
+    /**
+     * Returns whether the answer would be empty while a seed is missing. The view may then come
+     * from a node that has just started too. On loopback, some default seeds are always missing.
+     */
+    private boolean isInDoubt(@Nullable String service) {
+        return node.isRunning()
+                && !node.self().address().isLoopback()
+                && !knowsOtherInstance(service)
+                && !node.diagnostics().explainSeeds().isEmpty();
+    }
+
+    /**
+     * The instances of this node, and those that are still starting, say nothing about the cluster.
+     */
+    private boolean knowsOtherInstance(@Nullable String service) {
+        Catalog catalog = node.catalog();
+        return (service == null ? catalog.services() : List.of(service))
+                .stream()
+                        .flatMap(
+                                it ->
+                                        Stream.concat(
+                                                catalog.all(it).stream(),
+                                                catalog.remote(it).stream()))
+                        .anyMatch(
+                                it -> it.isUp() && (it.isHeld() || !it.node().equals(node.self())));
+    }
+
+    private static boolean canBlock() {
+        return !isEventLoop() && !Thread.currentThread().isInterrupted();
+    }
+
+    private boolean isExpected() {
+        boolean hasPeer = node.members().size() > 1;
+        // With a join timeout, the application expects other nodes even if it has no seed yet.
+        boolean isComplete = node.diagnostics().hasView() && (hasPeer || joinTimeout.isZero());
+        long limitNanos = Math.max(limit(joinTimeout).toNanos(), hasPeer ? MIN_NANOS_WITH_PEER : 0);
+        return node.isRunning() && !isComplete && elapsed().toNanos() < limitNanos;
+    }
+
+    private void warn(@Nullable String service) {
+        String what =
+                service == null ? "all services" : "the service '" + TextSanitizer.of(service) + "'";
+        if (node.isRunning() && warned.size() < MAX_WARNINGS && warned.add(what)) {
+            log.warn(
+                    "A lookup of {} was answered before this node had learned the cluster from another node, so instances may be missing. {}",
+                    what,
+                    canBlock()
+                            ? "If other nodes are running, check gossip.discovery.seeds. To wait longer, set gossip.discovery.join.timeout."
+                            : "It could not wait, because its thread is an event loop or was interrupted. On an event loop, use ReactiveDiscoveryClient.");
+        }
+    }
+
+    /**
+     * Recognizes Netty's threads by name, because libraries such as gRPC have their own copy of it.
+     */
+    private static boolean isEventLoop() {
+        return HAS_REACTOR && Schedulers.isInNonBlockingThread()
+                || Thread.currentThread().getClass().getName().endsWith(".FastThreadLocalThread");
+    }
+}

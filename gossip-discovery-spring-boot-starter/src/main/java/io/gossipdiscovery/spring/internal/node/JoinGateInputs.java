@@ -1,0 +1,89 @@
+package io.gossipdiscovery.spring.internal.node;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.internal.shared.TcpProbe;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
+import io.gossipdiscovery.internal.shared.node.SeedLists;
+import io.gossipdiscovery.internal.shared.node.ThisMachine;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.spring.internal.node.JoinGate.ReadyNodes;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Answers the questions of a {@link JoinGate} by asking the node, DNS and the seeds. */
+record JoinGateInputs(GossipDiscovery node, List<String> readySeeds) implements JoinGate.Facts {
+
+    /** A machine of the same network refuses a connection within this time. */
+    private static final Duration REFUSAL_TIMEOUT = Duration.ofMillis(250);
+
+    @Override
+    public boolean hasView() {
+        return node.diagnostics().hasView();
+    }
+
+    @Override
+    public ReadyNodes readyNodes() {
+        if (readySeeds.isEmpty()) {
+            return ReadyNodes.NOT_CONFIGURED;
+        }
+        List<Address> ready =
+                SeedLists.lookUp(readySeeds).stream().filter(it -> !isSelf(it)).toList();
+        if (ready.isEmpty()) {
+            return ReadyNodes.NONE;
+        }
+        return hasView() && ready.stream().anyMatch(this::isMember)
+                ? ReadyNodes.JOINED
+                : ReadyNodes.NOT_JOINED;
+    }
+
+    @Override
+    public boolean areSeedsUnknown() {
+        List<String> seeds = NodeAccess.inspect(node).config().seeds();
+        return !seeds.isEmpty() && SeedLists.lookUp(seeds).isEmpty();
+    }
+
+    @Override
+    public boolean hasUnexplainedSeed() {
+        // The node's own answers can be 30 s old, so only those of SeedSource beans are used. They
+        // come last.
+        return Stream.concat(
+                        SeedLists.lookUp(NodeAccess.inspect(node).config().seeds()).stream(),
+                        NodeAccess.inspect(node).seeds().stream()
+                                .skip(NodeAccess.inspect(node).config().seeds().size())
+                                .flatMap(it -> it.addresses().stream()))
+                .distinct()
+                .anyMatch(it -> !isSelf(it) && !isMember(it) && !refuses(it));
+    }
+
+    @Override
+    public boolean isUnreachable() {
+        List<Address> reachedBy = NodeAccess.inspect(node).reachedBy();
+        List<Address> ready =
+                SeedLists.lookUp(readySeeds).stream().filter(it -> !isSelf(it)).toList();
+        if (reachedBy.stream().anyMatch(it -> ready.isEmpty() || ready.contains(it))
+                || node.registered().isEmpty()) {
+            return false;
+        }
+        node.checkNow(node.self().address());
+        return node.members().stream().filter(it -> it.status().isLive()).count() > 1
+                || node.diagnostics().isUnreached();
+    }
+
+    private boolean isSelf(Address address) {
+        Address self = node.self().address();
+        return address.equals(self)
+                || address.port() == self.port() && !self.isLoopback() && ThisMachine.has(address);
+    }
+
+    private boolean isMember(Address address) {
+        return node.members().stream()
+                .anyMatch(it -> it.status().isLive() && it.id().address().equals(address));
+    }
+
+    private static boolean refuses(Address address) {
+        return TcpProbe.once(address.host(), address.port(), REFUSAL_TIMEOUT)
+                == TcpProbe.Result.REFUSED;
+    }
+}

@@ -1,0 +1,171 @@
+package io.gossipdiscovery.spring.internal.registration;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.model.Visibility;
+import io.gossipdiscovery.spring.internal.node.DaemonThreads;
+import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.node.GossipNode;
+import io.gossipdiscovery.spring.registration.RegisteredServer;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.core.env.Environment;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Keeps the web server open at shutdown until callers use other instances.
+ *
+ * <p>Announces this node's instances as draining and waits until all nodes know that. Then waits
+ * one more second for calls on their way, or longer if a replacement is still starting. The setting
+ * {@code shutdown.drain} limits the total time.
+ */
+public final class ShutdownDrain implements SmartLifecycle {
+    private static final Duration LAST_CALLS = Duration.ofSeconds(1);
+
+    private static final String PHASE_TIMEOUT = "spring.lifecycle.timeout-per-shutdown-phase";
+    private static final Duration DEFAULT_PHASE_TIMEOUT = Duration.ofSeconds(30);
+    private static final Logger log = LoggerFactory.getLogger(ShutdownDrain.class);
+
+    private final GossipNode node;
+    private final Duration limit;
+    private final Environment environment;
+    private final @Nullable GossipAutoServiceRegistration child;
+    private volatile boolean running;
+
+    /**
+     * Creates the bean that delays shutdown while callers switch to other instances.
+     *
+     * @param limit maximum delay; 0 means no delay
+     * @param child the registration of a child context, which drains only its own instances. Null
+     *     in the context that owns the node
+     */
+    public ShutdownDrain(
+            GossipNode node,
+            Duration limit,
+            Environment environment,
+            @Nullable GossipAutoServiceRegistration child) {
+        this.child = child;
+        this.node = node;
+        this.limit = limit;
+        this.environment = environment;
+    }
+
+    @Override
+    public void start() {
+        if (!running) {
+            running = true;
+            warnIfPhaseIsShorter();
+        }
+    }
+
+    /** Tells other nodes that this application is shutting down. Does not wait for replies. */
+    @Override
+    public void stop() {
+        running = false;
+        if (child == null) {
+            node.running().ifPresent(gossip -> gossip.drain(Duration.ZERO));
+        } else {
+            child.deregister();
+        }
+    }
+
+    @Override
+    public void stop(Runnable callback) {
+        running = false;
+        GossipDiscovery gossip = node.running().orElse(null);
+        if (gossip == null || gossip.registered().isEmpty()) {
+            callback.run();
+            return;
+        }
+        long start = System.nanoTime();
+        (child == null ? gossip.drain(limit) : gossip.awaitVisible(1, limit))
+                .whenComplete(
+                        (seen, e) -> {
+                            Duration rest = e == null ? rest(gossip, start, seen) : Duration.ZERO;
+                            ScheduledExecutorService timer = DaemonThreads.named("gossip-drain");
+                            timer.schedule(
+                                    () -> end(gossip, callback),
+                                    rest.toNanos(),
+                                    TimeUnit.NANOSECONDS);
+                            timer.shutdown(); // the scheduled task still runs
+                        });
+    }
+
+    /**
+     * Returns how long to keep the web server open after announcing the shutdown.
+     *
+     * @param start {@link System#nanoTime} of the announcement
+     * @param seen how many nodes have confirmed it
+     */
+    private Duration rest(GossipDiscovery gossip, long start, Visibility seen) {
+        if (seen.members() == 0 || limit.isZero()) {
+            return Duration.ZERO;
+        }
+        Duration passed = Duration.ofNanos(System.nanoTime() - start);
+        log.atInfo()
+                .addKeyValue("seen", seen.seen())
+                .addKeyValue("members", seen.members())
+                .addKeyValue("millis", passed.toMillis())
+                .log(
+                        "{} other nodes know after {} ms that this application is stopping",
+                        seen,
+                        passed.toMillis());
+        Duration rest = limit.minus(passed);
+        return isReplacementStarting(gossip) || rest.compareTo(LAST_CALLS) < 0 ? rest : LAST_CALLS;
+    }
+
+    private static boolean isReplacementStarting(GossipDiscovery gossip) {
+        return gossip.registered().stream()
+                .flatMap(own -> gossip.catalog().all(own.service()).stream())
+                .anyMatch(other -> other.instance().status() == InstanceStatus.STARTING);
+    }
+
+    /** Deregisters the instances and lets the shutdown continue. */
+    private void end(GossipDiscovery gossip, Runnable callback) {
+        try {
+            if (child == null) {
+                gossip.replace(gossip.registered().stream().map(Instance::key).toList(), List.of());
+            } else {
+                child.deregister();
+            }
+        } finally {
+            callback.run();
+        }
+    }
+
+    @Override
+    public boolean isRunning() {
+        return running;
+    }
+
+    /** Stops after {@link GossipAutoServiceRegistration} and before the servers. */
+    @Override
+    public int getPhase() {
+        return RegisteredServer.PHASE + 1;
+    }
+
+    private void warnIfPhaseIsShorter() {
+        Duration phase =
+                Binder.get(environment)
+                        .bind(PHASE_TIMEOUT, Duration.class)
+                        .orElse(DEFAULT_PHASE_TIMEOUT);
+        if (limit.compareTo(phase) > 0) {
+            log.warn(
+                    "{}.shutdown.drain is {} ms, but {} ends it after {} ms. Raise that setting,"
+                            + " or drain for a shorter time.",
+                    GossipDiscoveryProperties.PREFIX,
+                    limit.toMillis(),
+                    PHASE_TIMEOUT,
+                    phase.toMillis());
+        }
+    }
+}

@@ -1,0 +1,129 @@
+package io.gossipdiscovery.spring.internal.settings;
+
+import io.gossipdiscovery.internal.shared.config.BindConfig;
+import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.Environment;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/**
+ * The settings that kept an application out of another registry. They do not apply to gossip, so
+ * such an application would suddenly get calls. But they are also a natural way to finish a
+ * migration, so the application has to say what it means by setting the matching gossip property.
+ */
+public enum OldRegistryOptOutCheck {
+    /** Settings that switch the whole client of a registry off. */
+    DISCOVERY(
+            "gossip.discovery.enabled",
+            "join the cluster",
+            "eureka.client.enabled",
+            "spring.cloud.consul.enabled",
+            "spring.cloud.consul.discovery.enabled",
+            "spring.cloud.nacos.discovery.enabled",
+            "spring.cloud.zookeeper.enabled",
+            "spring.cloud.zookeeper.discovery.enabled"),
+
+    /** Settings with which an application calls others, but gets no calls itself. */
+    REGISTRATION(
+            "gossip.discovery.registration.enabled",
+            "register and get calls",
+            "eureka.client.register-with-eureka",
+            "spring.cloud.consul.discovery.register",
+            "spring.cloud.consul.service-registry.enabled",
+            "spring.cloud.consul.service-registry.auto-registration.enabled",
+            "spring.cloud.nacos.discovery.register-enabled",
+            "spring.cloud.nacos.discovery.instance-enabled",
+            "spring.cloud.zookeeper.discovery.register"),
+
+    /** Settings with which an application is registered, but gets no calls until it is promoted. */
+    HOLD(
+            "gossip.discovery.registration.initial-status",
+            "get calls at once",
+            "eureka.instance.initial-status",
+            "spring.cloud.zookeeper.discovery.initial-status",
+            "spring.cloud.nacos.discovery.weight");
+
+    /**
+     * The texts that Spring converts to the boolean value false, and the statuses without calls.
+     */
+    private static final Pattern OFF =
+            Pattern.compile("false|off|no|0(\\.0*)?|starting|down|unknown");
+
+    private static final Pattern OUT_OF_SERVICE = Pattern.compile("out.?of.?service");
+
+    private static final Logger log = LoggerFactory.getLogger(OldRegistryOptOutCheck.class);
+
+    private final String gossipProperty;
+    private final String effect;
+    private final List<String> properties;
+
+    OldRegistryOptOutCheck(String gossipProperty, String effect, String... properties) {
+        this.gossipProperty = gossipProperty;
+        this.effect = effect;
+        this.properties = List.of(properties);
+    }
+
+    /**
+     * Checks that none of these settings is off, unless the matching gossip property is set. If
+     * only this machine can reach the node, it logs a warning instead of failing.
+     *
+     * @throws InvalidGossipPropertyException with both choices
+     */
+    public void check(Environment environment, BindConfig bind) {
+        Binder binder = Binder.get(environment);
+        if (!value(binder, gossipProperty).isEmpty()) {
+            return;
+        }
+        properties.stream()
+                .filter(property -> OFF.matcher(value(binder, property)).matches())
+                .findFirst()
+                .ifPresent(
+                        property -> report(property, value(binder, property), bind.isLoopback()));
+    }
+
+    /**
+     * Returns whether another registry would start the application on hold. That needs no guess.
+     */
+    public static boolean isOutOfService(Environment environment) {
+        Binder binder = Binder.get(environment);
+        return HOLD.properties.stream()
+                .anyMatch(it -> OUT_OF_SERVICE.matcher(value(binder, it)).matches());
+    }
+
+    private void report(String property, String value, boolean isLoopback) {
+        String problem =
+                "is "
+                        + value
+                        + ", but that does not apply to gossip, so this application would still "
+                        + effect;
+        String fix =
+                "If it must not %1$s, set %2$s=%4$s. If it should, set %2$s=%5$s, or remove %3$s."
+                        .formatted(
+                                effect,
+                                gossipProperty,
+                                property,
+                                this == HOLD ? "out-of-service" : "false",
+                                this == HOLD ? "up" : "true");
+        if (!isLoopback) {
+            throw new InvalidGossipPropertyException(property, problem, fix);
+        }
+        log.warn(
+                "{} {}. {} Beyond loopback, the application would not start.",
+                property,
+                problem,
+                fix);
+    }
+
+    private static String value(Binder binder, String property) {
+        return binder.bind(property, String.class)
+                .orElseGet(() -> "")
+                .strip()
+                .toLowerCase(Locale.ROOT);
+    }
+}

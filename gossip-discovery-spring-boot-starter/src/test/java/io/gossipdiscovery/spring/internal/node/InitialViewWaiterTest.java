@@ -1,0 +1,169 @@
+package io.gossipdiscovery.spring.internal.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.config.SeedSource;
+import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.shared.config.SecurityMode;
+import io.gossipdiscovery.internal.shared.node.MemoryNetwork;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.spring.Settings;
+import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
+import io.gossipdiscovery.spring.discovery.GossipReactiveDiscoveryClient;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cloud.client.ServiceInstance;
+
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** Lookups of a node whose seed does not answer yet. */
+@ExtendWith(OutputCaptureExtension.class)
+class InitialViewWaiterTest {
+    private static final Duration LIMIT = Duration.ofMinutes(1);
+    private static final Duration LONG_TIMEOUT = Duration.ofMinutes(10);
+    private static final List<Address> SILENT_SEED = List.of(Address.parse("127.0.0.1:1"));
+
+    private final NodeConfig config =
+            ConfigMapping.toConfig(
+                    Settings.of("bind.port=0", "seeds=", "cluster=test-" + UUID.randomUUID()));
+    private final AtomicReference<List<Address>> seeds = new AtomicReference<>(SILENT_SEED);
+    private NodeLifecycle node;
+
+    @AfterEach
+    void close() {
+        node.close();
+    }
+
+    @Test
+    void lookUpsWaitForASeedThatAnswersLateWithinTheJoinTimeout(CapturedOutput output) {
+        GossipDiscoveryClient client = client(LONG_TIMEOUT);
+        FutureTask<List<ServiceInstance>> blocking =
+                new FutureTask<>(() -> client.getInstances("stock"));
+        new Thread(blocking).start();
+        CompletableFuture<List<ServiceInstance>> reactive =
+                new GossipReactiveDiscoveryClient(client)
+                        .getInstances("stock")
+                        .collectList()
+                        .subscribeOn(Schedulers.single())
+                        .toFuture();
+        await().atMost(LIMIT)
+                .until(() -> node.isRunning() && !node.discovery().diagnostics().isJoining());
+
+        assertThat(Mono.just("free").publishOn(Schedulers.single()).block(LIMIT)).isEqualTo("free");
+        assertThat(blocking).isNotDone();
+        assertThat(reactive).isNotDone();
+
+        try (GossipDiscovery seed = NodeAccess.start(config)) {
+            seed.register(Instance.of("stock", "stock-1", "127.0.0.1", 8080));
+            await().atMost(LIMIT).until(() -> !seed.catalog().all("stock").isEmpty());
+            seeds.set(List.of(seed.self().address()));
+
+            assertThat(blocking).succeedsWithin(LIMIT).matches(found -> found.size() == 1);
+            assertThat(reactive).succeedsWithin(LIMIT).matches(found -> found.size() == 1);
+        }
+        assertThat(output).doesNotContain("A lookup of");
+    }
+
+    @Test
+    void aPeerThatHasJustStartedTooDoesNotProveThatAServiceIsAbsent() {
+        MemoryNetwork network = new MemoryNetwork();
+        NodeConfig plain = config.security(it -> it.withMode(SecurityMode.NONE));
+        SeedSource both =
+                () -> List.of(Address.parse("10.0.0.2:7946"), Address.parse("10.0.0.3:7946"));
+        node =
+                new NodeLifecycle(
+                        plain.bind("10.0.0.1", 7946),
+                        Duration.ZERO,
+                        LONG_TIMEOUT,
+                        it -> network.start(it, both));
+        FutureTask<Catalog> lookUp = new FutureTask<>(() -> node.awaitCatalog("stock"));
+        Thread thread = new Thread(lookUp);
+
+        try (GossipDiscovery fresh = network.start(plain.bind("10.0.0.2", 7946), List::of)) {
+            await().atMost(LIMIT).until(node.discovery().diagnostics()::hasView);
+            assertThat(fresh.members()).hasSize(2);
+            var reactive =
+                    new GossipReactiveDiscoveryClient(
+                            new GossipDiscoveryClient(node, 0, List.of()));
+            var services =
+                    reactive.getServices()
+                            .collectList()
+                            .subscribeOn(Schedulers.single())
+                            .toFuture();
+            var instances =
+                    reactive.getInstances("stock")
+                            .count()
+                            .subscribeOn(Schedulers.single())
+                            .toFuture();
+            assertThat(node.isCatalogReady(null)).isFalse();
+            thread.start();
+            await().atMost(LIMIT).until(() -> thread.getState() == Thread.State.TIMED_WAITING);
+
+            try (GossipDiscovery late = network.start(plain.bind("10.0.0.4", 7946), both)) {
+                late.register(Instance.of("stock", "stock-1", "10.0.0.4", 8080));
+                assertThat(lookUp).succeedsWithin(LIMIT).matches(it -> it.all("stock").size() == 1);
+                assertThat(services).succeedsWithin(LIMIT).isEqualTo(List.of("stock"));
+                assertThat(instances).succeedsWithin(LIMIT).isEqualTo(1L);
+            }
+        }
+    }
+
+    @Test
+    void anAnswerWithoutAViewWarnsOnceAndNamesTheService(CapturedOutput output) {
+        GossipDiscoveryClient client = client(Duration.ZERO);
+
+        assertThat(client.getInstances("stock")).isEmpty();
+        assertThat(node.isCatalogReady("stock")).isTrue();
+        assertThat(client.getInstances("stock")).isEmpty();
+
+        assertThat(output).containsOnlyOnce("A lookup of the service 'stock'");
+    }
+
+    @Test
+    void theBlockingClientDoesNotBlockAnEventLoop(CapturedOutput output) {
+        GossipDiscoveryClient client = client(LONG_TIMEOUT);
+        node.start();
+
+        assertThat(
+                        Mono.fromSupplier(() -> client.getInstances("stock"))
+                                .subscribeOn(Schedulers.parallel())
+                                .block(LIMIT))
+                .isEmpty();
+
+        assertThat(node.isCatalogReady("stock")).isFalse();
+        assertThat(output).contains("the service 'stock'", "ReactiveDiscoveryClient");
+    }
+
+    @Test
+    void aNodeWithoutSeedsKnowsThatItIsAlone(CapturedOutput output) {
+        seeds.set(List.of());
+
+        assertThat(client(Duration.ZERO).getInstances("stock")).isEmpty();
+
+        assertThat(output).doesNotContain("A lookup of");
+    }
+
+    private GossipDiscoveryClient client(Duration joinTimeout) {
+        node =
+                new NodeLifecycle(
+                        config, Duration.ZERO, joinTimeout, it -> NodeAccess.start(it, seeds::get));
+        return new GossipDiscoveryClient(node, 0, List.of());
+    }
+}
