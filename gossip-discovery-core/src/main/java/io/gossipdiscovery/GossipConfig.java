@@ -61,7 +61,8 @@ public final class GossipConfig {
 
         private NodeConfig settings = NodeConfig.lan();
 
-        // These two groups have values that depend on each other, so only build() applies them.
+        // The probe and suspicion settings depend on each other, so they are collected here and
+        // validated together in build().
         private ProbeConfig probe = settings.probe();
         private SuspicionConfig suspicion = settings.suspicion();
 

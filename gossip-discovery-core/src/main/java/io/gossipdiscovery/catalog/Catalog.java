@@ -33,12 +33,11 @@ public interface Catalog {
 
     /**
      * Returns the instances of a service that run on live nodes, and then the {@linkplain
-     * HeldInstances held} ones, whatever their status. The order is the same on all nodes. Later
+     * HeldInstances held} instances, regardless of their status. The order is the same on all nodes. Later
      * catalogs return the same list object until it changes.
      *
      * <p>With several {@linkplain Site sites}, {@code orders--west} has the instances of {@code
-     * orders} that are imported from the site {@code west}. The name of the {@linkplain #home own
-     * site} gives the same as the plain name.
+     * orders} that are imported from the site {@code west}. A name that ends in the {@linkplain #home local site} is equivalent to the plain service name.
      *
      * @param service the name, in any case. If it is unknown, the list is empty
      */
@@ -49,9 +48,9 @@ public interface Catalog {
      * calls, for example if a firewall blocks only the gossip port, so they are a last resort.
      *
      * <p>The list has only instances that were {@code UP} and have a port. Time alone never removes
-     * one. It leaves the list when its port refuses a connection or stays silent while this node
-     * reaches others, when a node at the same address speaks again, or when a member announces its
-     * address. The catalog of a {@code NodeReader} has no lost instances.
+     * one. It leaves the list when its port refuses a connection or does not reply while this node
+     * reaches others, when a node at the same address is alive again, or when a member announces its
+     * address. The catalog of a {@code NodeReader} has no dead instances.
      *
      * @param service the name, in any case. If it is unknown, the list is empty
      */
@@ -59,10 +58,7 @@ public interface Catalog {
     List<CatalogEntry> dead(String service);
 
     /**
-     * Returns what this node has learned from the ports of the instances that are suspect, lost or
-     * orphans. It connects to each of them about once a second. If many fail at once, it suspects
-     * its own network and suspends none of them. An instance is missing from the map if its checks
-     * are inconclusive. Later catalogs return the same map object until it changes.
+     * Returns the results of this node's port checks. The node periodically connects to every instance that is suspect, dead or an orphan. If many checks fail at once, it assumes a fault in its own network and marks none of the instances as unreachable. An instance is missing from the map if its checks are inconclusive. Later catalogs return the same map object until it changes.
      */
     @UnstableApi
     Map<Instance, PortStatus> portChecks();

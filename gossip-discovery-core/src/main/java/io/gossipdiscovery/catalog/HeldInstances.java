@@ -46,20 +46,17 @@ public interface HeldInstances {
     void hold(Instance instance, Holding holding);
 
     /**
-     * Drops this node's copy, if there is one. The instance stays listed if another node holds it.
-     * It becomes an orphan if this node had lost touch with it: if it was held as expired or
-     * unreachable, or if the link to its site is disconnected.
+     * Stops announcing the instance from this node. It stays listed if another node holds it. It becomes an orphan if this node had lost contact with it, which means that it was held as expired or unreachable, or that its site is disconnected.
      */
     void release(Instance.Key key);
 
     /**
-     * Removes an instance from the catalogs of all nodes, whichever nodes hold it. This also ends
-     * an orphan that this node does not know.
+     * Removes an instance from the catalogs of all nodes, whichever nodes hold it. This also removes it from nodes that keep it as an orphan, even if this node does not know the instance.
      */
     void withdraw(Instance.Key key);
 
     /**
-     * Returns this node's copy. Empty if another node has since changed or withdrawn the instance.
+     * Returns the instance that this node holds under the given key. The result is empty if there is none, or if another node has since changed or withdrawn it.
      */
     Optional<Instance> get(Instance.Key key);
 
@@ -85,6 +82,6 @@ public interface HeldInstances {
      */
     void announce(ProblemKind kind, Optional<String> detail);
 
-    /** Returns all copies of this node, sorted by service, site and id. */
+    /** Returns all instances that this node holds, sorted by service, site and id. */
     List<Instance> all();
 }

@@ -3,7 +3,7 @@ package io.gossipdiscovery.catalog;
 import io.gossipdiscovery.annotation.UnstableApi;
 
 /**
- * What a node has learned by connecting to the port of an instance for which no other node vouches.
+ * The result of connecting to the port of an instance whose state gossip cannot confirm, for example because its node is suspect or dead.
  *
  * @see Catalog#portChecks
  * @since 0.1.0

@@ -25,14 +25,13 @@ import java.util.Optional;
 @UnstableApi
 public record Site(String name, List<Link> links, List<String> services) {
     /**
-     * Metadata key for the number of instances that a service needs in its own site. With fewer,
-     * other sites get the calls of the missing ones. The default is 1. The highest value of the
+     * Metadata key for the number of instances that a service needs in its own site. If there are fewer, the missing instances' share of the calls goes to other sites. The default is 1. The highest value of the
      * service's instances counts, up to 1,000.
      */
     public static final String MIN_INSTANCES = "gossip.min-instances";
 
     /**
-     * One link node's word about the site.
+     * The state of the site as one link node reports it.
      *
      * @param isReplying false if that node is suspect, or has ended
      */
@@ -91,7 +90,7 @@ public record Site(String name, List<Link> links, List<String> services) {
     }
 
     /**
-     * Returns what is wrong in English for people, such as "us uses another key". Each problem of a
+     * Returns human-readable descriptions of the link's problems, such as "west uses another key". Each problem of a
      * replying link node is listed once. Empty if there is none.
      */
     public List<String> problems() {

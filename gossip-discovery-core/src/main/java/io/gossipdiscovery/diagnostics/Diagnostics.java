@@ -86,7 +86,7 @@ public interface Diagnostics {
     /**
      * Returns why this node does not work now, or empty if it makes progress. After an {@link
      * OutOfMemoryError} on its thread, a node starts again by itself with a new id. Meanwhile the
-     * catalog does not change, and other nodes avoid this one.
+     * catalog does not change, and other nodes prefer other instances to those of this node.
      */
     Optional<String> failure();
 }

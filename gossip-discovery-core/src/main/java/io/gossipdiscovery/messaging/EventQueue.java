@@ -8,7 +8,7 @@ import java.util.function.Consumer;
  * Subscribers that share one thread and one queue. They get the events of a publisher in order. A
  * slow subscriber delays the others of its queue, but nothing else. Thread-safe.
  *
- * <p>The queue holds 16 MB of events. If it is full, further events are dropped, and the listeners
+ * <p>The memory of the queue is limited. If it is full, further events are dropped, and the listeners
  * of {@link #onEventsLost} are told. If a subscriber throws, the exception is logged. Only this
  * library implements this interface.
  *
@@ -26,8 +26,7 @@ public interface EventQueue extends Subscription {
     Subscription onEventsLost(Consumer<EventsLost> listener);
 
     /**
-     * Ends all subscriptions of this queue. First waits up to a second until the subscribers have
-     * got the events that have arrived, and logs a warning if they have not.
+     * Ends all subscriptions of this queue. It first blocks briefly until the queued events have been delivered, and logs a warning if that takes too long.
      */
     @Override
     void close();

@@ -6,9 +6,9 @@ import java.util.Comparator;
 import java.util.Objects;
 
 /**
- * An instance that a node announces for another process, which is no node itself. Immutable.
+ * An instance that a node announces for another process, which does not run a node itself. Immutable.
  *
- * @param claim decides between the copies of several nodes: the higher one wins. It grows with each
+ * @param claim a version number that resolves conflicts if several nodes announce the instance: the higher one wins. It grows with each
  *     change of the instance
  * @param isWithdrawn whether the node says that the instance has ended. This hides the copies with
  *     a lower claim
@@ -22,7 +22,7 @@ public record HeldInstance(Instance instance, Holding holding, long claim, boole
                     .thenComparing(key -> key.site().orElse(""))
                     .thenComparing(Instance.Key::id);
 
-    /** The highest claim. Only a forged claim gets near it. */
+    /** The maximum value of {@link #claim}. Only a forged claim comes close to it. */
     public static final long MAX_CLAIM = 1L << 62;
 
     /**

@@ -4,23 +4,31 @@ import io.gossipdiscovery.annotation.UnstableApi;
 
 /**
  * What the node that holds a {@link HeldInstance} knows about its process. If several nodes hold
- * the same instance, the one with the best news counts.
+ * the same instance, the most favorable state applies.
  *
  * @since 0.1.0
  */
 @UnstableApi
 public enum Holding {
-    /** On the machine of the node. Callers avoid the instance while the node is suspect or gone. */
+    /**
+     * The process runs on the same machine as the node, so the instance is suspect while the node is suspect or gone.
+     */
     BESIDE,
-    /** On any machine. The state of the node says nothing about the instance. */
+    /**
+     * The process may run on any machine, so the state of the node says nothing about the instance.
+     */
     ELSEWHERE,
 
-    /** On any machine, and it has missed heartbeats. It gets calls as before. */
+    /**
+     * The process has missed heartbeats, but its lease has not expired yet. It still gets calls.
+     */
     OVERDUE,
 
-    /** On any machine, and its lease has expired. It is a last resort. */
+    /** The lease of the process has expired, so the instance is only called as a last resort. */
     EXPIRED,
 
-    /** On any machine, and the node cannot connect to its port. It is a last resort. */
+    /**
+     * The node cannot connect to the port of the process, so the instance is only called as a last resort.
+     */
     UNREACHABLE
 }

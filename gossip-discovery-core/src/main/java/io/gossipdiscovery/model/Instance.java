@@ -55,7 +55,9 @@ public final class Instance {
     private final SortedMap<String, String> metadata;
     private final @Nullable Remote remote;
 
-    /** Created when it is first needed. A race only creates an equal key twice. */
+    /**
+     * The lazily created key. It needs no lock, because a race merely creates an equal key twice.
+     */
     private @Nullable Key key;
 
     private Instance(
@@ -262,7 +264,7 @@ public final class Instance {
     }
 
     /**
-     * Returns a name for people, such as {@code orders/7} or {@code orders--west/7}. If the id starts
+     * Returns a display name, such as {@code orders/7} or {@code orders--west/7}. If the id starts
      * with the part before the slash, the name is just the id.
      */
     public String name() {

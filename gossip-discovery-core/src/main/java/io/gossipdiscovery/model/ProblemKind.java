@@ -3,7 +3,7 @@ package io.gossipdiscovery.model;
 import io.gossipdiscovery.annotation.UnstableApi;
 
 /**
- * The kinds of problems that a node reports, the worst first. Later versions may add kinds.
+ * The kinds of problems that a node reports, ordered by decreasing severity. Later versions may add kinds.
  *
  * @since 0.1.0
  */
@@ -23,7 +23,9 @@ public enum ProblemKind {
     /** TCP between two nodes carries no data, although they reach each other by UDP. */
     TCP_BLOCKED,
 
-    /** A bridge keeps instances that seem to have failed, because it suspects its own network. */
+    /**
+     * A bridge is in self-preservation: it keeps instances that seem to have failed, because the fault may lie in its own network.
+     */
     BRIDGE_SELF_PRESERVATION,
 
     /** A bridge has no room for further instances. */

@@ -43,8 +43,7 @@ public record ServiceName(String service, Optional<String> site) {
     }
 
     /**
-     * Appends a site to the name of a service, an instance or a zone. For {@code orders} and {@code
-     * us}, the result is {@code orders--west}.
+     * Appends a site to the name of a service, an instance or a zone. For {@code orders} and {@code west}, the result is {@code orders--west}.
      */
     public static String inSite(String name, String site) {
         return name + SEPARATOR + site;

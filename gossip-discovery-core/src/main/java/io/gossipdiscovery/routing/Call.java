@@ -3,7 +3,7 @@ package io.gossipdiscovery.routing;
 import io.gossipdiscovery.annotation.UnstableApi;
 
 /**
- * A call that has started. Only its first end counts, which may be reported on any thread. A call
+ * A call that has started. Its end may be reported on any thread, and only the first report counts. A call
  * that never ends stops counting as running after 10 seconds, or after ten times the usual duration
  * of a call if that is longer.
  *
@@ -19,7 +19,9 @@ public final class Call<T> {
     final long startNanos;
     final boolean isPinned;
 
-    /** The lock of the caller guards both fields. */
+    /**
+     * Whether the call still counts as running. This field and the next are guarded by the lock of the {@link Caller}.
+     */
     boolean isRunning = true;
 
     boolean hasEnded;

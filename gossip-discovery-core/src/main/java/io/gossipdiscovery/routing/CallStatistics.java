@@ -32,7 +32,7 @@ public record CallStatistics(
      * @param isSlow true if most of its bad calls were slow or had no answer in time, and false if
      *     most had a bad answer
      * @param sinceNanos when the evidence became sufficient
-     * @param why the comparison with its siblings, in English for people
+     * @param why the comparison with its siblings, as human-readable text
      */
     @UnstableApi
     public record Outlier(boolean isSlow, long sinceNanos, String why) {}

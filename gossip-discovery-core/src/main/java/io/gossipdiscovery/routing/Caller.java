@@ -43,15 +43,11 @@ import java.util.function.Function;
  *       other.
  *   <li>The first {@link Priority} gets the call. If most calls to its instances fail, the next one
  *       does, provided that it does better. One call in 200 tests whether the first has recovered,
- *       and then the calls return over 20 seconds. A preferred zone is left in the same way, but
- *       only as far as the other zones have room.
- *   <li>Within the priority, the rule is round robin. An instance hands its turn over only if there
- *       is statistical evidence against it or if it has a backlog, and only to a sibling that has
- *       room and is not suspiciously quick.
+ *       and then the calls return over 20 seconds. Calls leave a preferred zone in the same way, but only as far as the other zones have spare capacity.
+ *   <li>Within the priority, the rule is round robin. A call is redirected only if the chosen instance performs measurably worse or has a backlog, and only to a sibling that has spare capacity and does not answer suspiciously fast.
  * </ol>
  *
- * <p>The cost of a pick does not depend on the number of instances while the first priority is
- * well. This class does no I/O, and has no clock or thread: each {@code nowNanos} is the current
+ * <p>The cost of a pick does not depend on the number of instances while the first priority is healthy. This class does no I/O, and has no clock or thread: each {@code nowNanos} is the current
  * time on one monotonic clock, such as {@link System#nanoTime}. Thread-safe.
  *
  * @param <T> the type in which the HTTP or RPC client describes an instance
@@ -59,10 +55,12 @@ import java.util.function.Function;
  */
 @UnstableApi
 public final class Caller<T> {
-    /** The default for the longest time of an ejection. */
+    /** The default maximum duration of an ejection. */
     public static final Duration DEFAULT_EJECTION_TIME = Duration.ofMinutes(5);
 
-    /** Steps of this size around a circle of length 1 spread more evenly than random numbers. */
+    /**
+     * The step of a golden ratio sequence. Adding it repeatedly modulo 1 spreads calls more evenly than random numbers would.
+     */
     private static final double GOLDEN_STEP = (Math.sqrt(5) - 1) / 2;
 
     /** A failover has ended if no call has gone to a standby instance for this time. */
@@ -77,10 +75,14 @@ public final class Caller<T> {
      */
     private static final int CHECKED_SIBLINGS = 2;
 
-    /** Above this number of called instances that are no candidates, all of those are forgotten. */
+    /**
+     * Maximum number of records for instances that were called without being candidates. At the limit, all of these records are discarded.
+     */
     private static final int MAX_UNLISTED = 4096;
 
-    /** Events that nobody takes are dropped above this number. */
+    /**
+     * Maximum number of events that wait for {@link #takeEvents}. Events beyond the limit are dropped.
+     */
     private static final int MAX_EVENTS = 256;
 
     private final Function<T, Target> targetOf;
@@ -102,10 +104,14 @@ public final class Caller<T> {
     private int needed = 1;
     private long offersVersion;
 
-    /** Selects the level of a call if several have a share. From 0 to below 1. */
+    /**
+     * A number in [0, 1) that selects the priority level of a call when the traffic is split among several levels.
+     */
     private double levelFraction;
 
-    /** The list that {@link #isEnough} has accepted only so that one of its instances is tested. */
+    /**
+     * The list of failing instances that {@link #isEnough} accepted only to send a recovery trial to one of them.
+     */
     private @Nullable List<T> acceptedForTrial;
 
     private @Nullable Long lastCallNanos;
@@ -116,7 +122,7 @@ public final class Caller<T> {
     private boolean isKeptInSite;
 
     /**
-     * A list for the application's rules, and its levels for the case that they leave all of it.
+     * A list of instances to offer to the application's routing rules, with its precomputed priority levels in case the rules filter nothing out.
      */
     private record Offered<T>(List<T> instances, List<PriorityGroup<T>> levels) {}
 
@@ -154,7 +160,7 @@ public final class Caller<T> {
      * Replaces the instances of the service. This costs nothing if the list is the same object as
      * the last time, so call it before each pick.
      *
-     * @param needed the number of instances below which standby instances stand in; at least 1
+     * @param needed the number of instances below which standby instances receive part of the calls; at least 1
      */
     public synchronized void update(List<Candidate<T>> latest, int needed, long nowNanos) {
         if (latest == candidates && needed == this.needed) {
@@ -186,7 +192,9 @@ public final class Caller<T> {
         offers.clear();
     }
 
-    /** Takes the record of a candidate's process out of the earlier records, or creates one. */
+    /**
+     * Returns the record for a candidate. It is moved over from the previous records if the process is the same, and created otherwise.
+     */
     private InstanceRecord carryOver(
             Map<Target, InstanceRecord> before, Target target, Candidate<T> latest, long nowNanos) {
         InstanceRecord known = before.get(target);
@@ -198,7 +206,8 @@ public final class Caller<T> {
         before.remove(target, record);
         boolean returns = !isKnown || latest.priority().compareTo(record.candidate.priority()) < 0;
         if (returns && isRecent(lastStandbyCallNanos, FAILOVER_PAUSE_NANOS, nowNanos)) {
-            record.trust.restart(nowNanos); // the calls come back from the standby gradually
+            // Use slow start, so that calls return gradually from the standby instances.
+            record.trust.restart(nowNanos);
         }
         record.candidate = latest;
         return record;
@@ -247,8 +256,7 @@ public final class Caller<T> {
     }
 
     /**
-     * Returns instances for the application's own rules, which then go to {@link #isEnough} and
-     * {@link #choose}. The list is the same object until it changes.
+     * Returns instances for the application's own routing rules to filter. Pass the filtered list to {@link #isEnough} and {@link #choose}. The same list object is returned until its contents change.
      */
     public synchronized List<T> offer(Offer offer, long nowNanos) {
         long version = ejections.version(nowNanos);
@@ -267,7 +275,8 @@ public final class Caller<T> {
 
     private List<Member<T>> membersOf(Offer offer) {
         List<Member<T>> offered = new ArrayList<>(select(offer, withoutEjected(members)));
-        // If an ejection took an API version away, the rules might fall back to another one.
+        // Keep every API version in the list, even if its instances are ejected. Otherwise, the
+        // application's rules might fall back to a different version.
         Set<String> versions = new HashSet<>(Set.of(""));
         offered.forEach(it -> versions.add(it.candidate().apiVersion()));
         select(offer, members).stream()
@@ -296,9 +305,7 @@ public final class Caller<T> {
     }
 
     /**
-     * Returns whether the instances that the application's rules have left of an offer can take the
-     * call. If not, the rules should see the next offer. Otherwise, pass the same list object to
-     * {@link #choose}. Now and then, a list of failing instances is accepted in order to test them.
+     * Returns whether the instances that remain after the application's rules have filtered an {@link #offer} can take the call. If so, pass the same list object to {@link #choose}. If not, apply the rules to the next wider offer. A list of failing instances is occasionally accepted to test whether they have recovered.
      */
     public synchronized boolean isEnough(List<T> left, Collection<Target> tried, long nowNanos) {
         int wanted = Math.min(needed, left.size());
@@ -314,8 +321,8 @@ public final class Caller<T> {
                 hasFailing |= trust == 0;
             }
         }
-        // A rule such as a subset may leave other instances of the next offer. Then only a trial
-        // among these can find out that they have recovered.
+        // A rule such as subsetting may select different instances from the wider offer. These
+        // instances would then never be called again, so test them here for recovery.
         if (good < wanted && hasFailing && tried.isEmpty() && trials.isOverdue()) {
             acceptedForTrial = left;
             return true;
@@ -334,7 +341,7 @@ public final class Caller<T> {
      * Chooses one of these instances without starting a call.
      *
      * @param left what the application's rules have left of an {@link #offer}. An instance that is
-     *     listed twice gets twice the turns. One that is no candidate counts as healthy
+     *     listed twice gets twice as many calls. One that is not a candidate counts as healthy
      * @param tried as for {@link #pick}
      * @return an element of the list, or empty if it has none
      */
@@ -362,7 +369,7 @@ public final class Caller<T> {
     }
 
     /**
-     * Chooses in the level that a fraction selects by the shares, unless it is time for a trial.
+     * Chooses an instance from the priority level that {@code fraction} selects according to the traffic split, unless a recovery trial is due.
      */
     private Member<T> chooseAmong(
             List<PriorityGroup<T>> levels,
@@ -417,9 +424,7 @@ public final class Caller<T> {
     }
 
     /**
-     * A retry leaves another site in which it has failed, but not for a last resort. It leaves this
-     * site only if it has tried all instances here, and other sites stand in for missing ones
-     * anyway.
+     * Narrows the priority levels for a retry. A remote site in which an attempt has failed is skipped, unless only last resorts would remain. The local site is skipped only if all its instances were tried and other sites already take part of the calls.
      */
     private List<PriorityGroup<T>> withoutTriedSites(List<PriorityGroup<T>> levels, Collection<Target> tried) {
         if (tried.isEmpty()) {
@@ -459,7 +464,9 @@ public final class Caller<T> {
         return new Member<>(record.candidate.withInstance(instance), record);
     }
 
-    /** Starts a call to an instance, whoever has chosen it. */
+    /**
+     * Records the start of a call to an instance, which need not have been chosen by this caller.
+     */
     public synchronized Call<T> start(T instance, long nowNanos) {
         Member<T> member = memberOf(instance, nowNanos);
         Call<T> call = new Call<>(this, instance, member.record(), nowNanos);
@@ -553,8 +560,7 @@ public final class Caller<T> {
     }
 
     /**
-     * Returns the connections that should be tried now, each once. Ask after each pick and each
-     * end. If nobody asks, each ejection lasts for its longest time.
+     * Returns the connection checks that should start now, each of them only once. Call this method after every pick and after every completed call. Without checks, every ejection lasts for the maximum ejection time.
      */
     public synchronized List<Check> startChecks(long nowNanos) {
         return ejections.startChecks(nowNanos);
@@ -567,7 +573,7 @@ public final class Caller<T> {
     }
 
     /**
-     * Takes the result of a check.
+     * Records the result of a connection check.
      *
      * @param failure empty if the connection has succeeded
      */
@@ -577,8 +583,8 @@ public final class Caller<T> {
             return;
         }
         addEvent(Kind.EJECTED, check.record, failure.orElseThrow().name());
-        // If the whole site is cut off, checks should find that out, and not one call after
-        // another.
+        // Check some siblings as well, so that the outage of a whole site is found by checks rather
+        // than by failing calls.
         members.stream()
                 .map(Member::record)
                 .filter(it -> it.group == check.record.group && it.ejection == null && !it.hasCheck)
@@ -592,7 +598,7 @@ public final class Caller<T> {
         }
     }
 
-    /** Returns the events since the last time, in their order. */
+    /** Removes and returns the events that have occurred since the previous call, oldest first. */
     public synchronized List<CallerEvent> takeEvents() {
         List<CallerEvent> taken = events.isEmpty() ? List.of() : List.copyOf(events);
         events.clear();
@@ -619,7 +625,7 @@ public final class Caller<T> {
         return recentCalls.isActive(nowNanos);
     }
 
-    /** Returns the longest time of an ejection. Zero means that nothing is ejected. */
+    /** Returns the maximum duration of an ejection. Zero means that nothing is ejected. */
     public Duration ejectionTime() {
         return ejectionTime;
     }

@@ -3,12 +3,12 @@ package io.gossipdiscovery.routing;
 import io.gossipdiscovery.annotation.UnstableApi;
 
 /**
- * A change in the decisions of a {@link Caller} that people should learn about.
+ * A change in the decisions of a {@link Caller} that is worth logging.
  *
  * @param kind what has changed
  * @param target the instance that the event is about. For a failover, it is the one that has got
  *     the call
- * @param text the evidence or the new state, in English for people. For {@code EJECTED}, it is the
+ * @param text the evidence or the new state, as human-readable text. For {@code EJECTED}, it is the
  *     name of a {@link ConnectionFailure}
  * @since 0.1.0
  */
@@ -19,7 +19,7 @@ public record CallerEvent(Kind kind, Target target, String text) {
     public enum Kind {
         /** A check has confirmed that the caller cannot connect to the instance. */
         EJECTED,
-        /** The instance answers worse than its siblings, beyond chance. */
+        /** The instance answers significantly worse than the other instances of its service. */
         OUTLIER_FOUND,
         /**
          * The instance answers like its siblings again, which may also mean that all of them fail.

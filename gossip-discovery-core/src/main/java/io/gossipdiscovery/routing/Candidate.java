@@ -91,7 +91,9 @@ public record Candidate<T>(
                 instance, priority, rank, site, siteWeight, process, apiVersion, isInZone);
     }
 
-    /** Returns whether the two candidates share their calls equally if both are well. */
+    /**
+     * Returns whether both candidates belong to the same priority level, so that they get equal shares of the calls while they are healthy.
+     */
     boolean isOnLevelOf(Candidate<?> other) {
         return priority == other.priority && rank == other.rank && site.equals(other.site);
     }

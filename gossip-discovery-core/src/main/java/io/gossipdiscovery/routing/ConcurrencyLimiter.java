@@ -7,35 +7,43 @@ import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The running calls of one instance, and how many it can bear. Not thread-safe.
+ * Tracks the running calls of one instance and estimates how many it can handle. Not thread-safe.
  *
  * <p>The concurrency limit adapts as in TCP Vegas: it grows while answers take about the usual
  * time, shrinks while they take longer, and is halved by a sign of overload. It applies only to
- * calls that the instance would take over from a sibling, and never to its own turn.
+ * calls that the instance would take over from a sibling, and never to its regular round robin share.
  */
 final class ConcurrencyLimiter {
-    /** A call without an end stops counting after this time, or this many usual durations. */
+    /**
+     * A call whose end is never reported stops counting as running after this many seconds, or after this multiple of the usual call duration if that is longer.
+     */
     private static final int EXPIRY_SECONDS = 10;
 
-    /** An instance has a backlog if a call has been running for this many usual durations. */
+    /**
+     * An instance has a backlog if one of its calls has been running for this multiple of the usual call duration.
+     */
     private static final double BACKLOG_FACTOR = 2;
 
-    /** The limit settles where calls take this many usual durations. */
+    /**
+     * The concurrency limit converges to the load at which calls take this multiple of their usual duration.
+     */
     private static final double TARGET_FACTOR = 1.5;
 
     /** One answer raises the limit by at most this much. */
     private static final double STEP = 0.05;
 
-    /** The limit stops falling here, so that an instance can take over again in a short time. */
+    /**
+     * The lower bound of the concurrency limit, which lets an instance accept extra calls again soon after an overload.
+     */
     private static final double MIN_LIMIT = -1;
 
     /**
-     * An instance that needs less than this part of the usual duration may not be doing the work.
+     * An instance that answers in less than this fraction of the usual duration is suspiciously fast and may not be doing the work.
      */
     private static final double TOO_QUICK_FACTOR = 0.25;
 
     /**
-     * It is too quick only if its typical answer also needs less than this part of the usual one.
+     * An instance counts as suspiciously fast only if the geometric mean of its call durations is also below this fraction of the usual one.
      */
     private static final double TYPICAL_FACTOR = 0.75;
 
@@ -43,13 +51,15 @@ final class ConcurrencyLimiter {
     private static final int DURATION_WINDOW = 20;
 
     /**
-     * This long after a sign of overload, an idle instance may stand in for another level again.
+     * How long after a sign of overload an idle instance may again take calls from another priority level.
      */
     private static final long OVERLOAD_MEMORY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final SiblingBaseline group;
 
-    /** The calls in the order of their start. Those that have ended leave when they are first. */
+    /**
+     * The calls in the order in which they started. A finished call is removed once it reaches the head of the queue.
+     */
     private final Queue<Call<?>> started = new ArrayDeque<>();
 
     private int running;
@@ -82,7 +92,8 @@ final class ConcurrencyLimiter {
     private void succeeded(long durationNanos) {
         if (group.usualNanos() > 0) {
             double next = limit + STEP * (1 - durationNanos / (TARGET_FACTOR * group.usualNanos()));
-            // A limit that is far above the actual load has not been tested.
+            // Do not raise the limit far above the actual load, because nothing shows that the
+            // instance could handle that much.
             limit = Math.max(MIN_LIMIT, Math.min(next, Math.max(limit, 2 * running + 2)));
         }
         successes = Math.min(successes + 1, DURATION_WINDOW);
@@ -112,7 +123,7 @@ final class ConcurrencyLimiter {
                 && nowNanos - started.element().startNanos >= BACKLOG_FACTOR * group.usualNanos();
     }
 
-    /** Returns whether the instance may get a call in addition to its own turns. */
+    /** Returns whether the instance has capacity for a call beyond its round robin share. */
     boolean canTakeOver(long nowNanos) {
         // If a few calls are very long, the latest answers of a healthy instance are often far
         // below the
@@ -126,8 +137,7 @@ final class ConcurrencyLimiter {
     }
 
     /**
-     * Returns whether the instance may get a call of another level. It may have no turns of its own
-     * that could raise its limit, so a single call is allowed unless it was overloaded recently.
+     * Returns whether the instance may take a call from another priority level. It may get no regular calls that would raise its limit, so one call is always allowed unless it was recently overloaded.
      */
     boolean canStandIn(long nowNanos) {
         boolean isRested =

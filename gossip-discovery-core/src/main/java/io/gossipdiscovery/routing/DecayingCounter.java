@@ -2,7 +2,9 @@ package io.gossipdiscovery.routing;
 
 import java.util.concurrent.TimeUnit;
 
-/** Counts the events of about the last ten seconds. Older ones fade away. Not thread-safe. */
+/**
+ * Counts events with exponential decay, so that the value reflects roughly the last ten seconds. Not thread-safe.
+ */
 final class DecayingCounter {
     /** In this time, the weight of an event falls to 1/e. */
     private static final double FADE_NANOS = TimeUnit.SECONDS.toNanos(10);

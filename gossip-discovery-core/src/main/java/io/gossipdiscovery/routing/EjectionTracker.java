@@ -29,7 +29,9 @@ final class EjectionTracker {
 
     private final long maxNanos;
 
-    /** In the order of their ejection, so that the first one is the first to expire. */
+    /**
+     * The ejected instances, oldest ejection first, which is also the order in which they expire.
+     */
     private final Set<InstanceRecord> ejected = new LinkedHashSet<>();
 
     private final List<Check> firstChecks = new ArrayList<>();
@@ -82,7 +84,9 @@ final class EjectionTracker {
         }
     }
 
-    /** Asks for a check of an instance against which nothing is known, unless it just had one. */
+    /**
+     * Requests a connection check of an instance that has not failed, unless it was checked recently.
+     */
     void checkIfDue(InstanceRecord record, ConnectionFailure expected, long nowNanos) {
         if (maxNanos > 0 && isDue(record, nowNanos)) {
             check(record, expected, nowNanos);
@@ -120,7 +124,7 @@ final class EjectionTracker {
         return due;
     }
 
-    /** Takes the result of a check. Returns true if it has confirmed a new ejection. */
+    /** Records the result of a connection check, and returns true if it confirms a new ejection. */
     boolean checked(Check check, @Nullable ConnectionFailure failure, long nowNanos) {
         InstanceRecord record = check.record;
         runningChecks--;
@@ -164,9 +168,7 @@ final class EjectionTracker {
     }
 
     /**
-     * An instance has answered although connections to it had failed without a refusal. So the
-     * fault was probably the caller's, such as its name server, or checks cannot go the way of
-     * calls, as with a proxy. In both cases, the other instances were ejected for no good reason.
+     * Ends all ejections that were not caused by a refused connection. This is called when such an instance answers a call after all. The fault was then probably local, such as a DNS failure or a proxy that checks cannot use, so the other ejections are probably wrong too.
      */
     private void endAllButRefused(long nowNanos) {
         for (InstanceRecord record : List.copyOf(ejected)) {

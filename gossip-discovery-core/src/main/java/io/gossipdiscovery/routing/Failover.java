@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  *
  * <p>If this site has no instance to call, the first other site that has some gets the calls. If it
  * has fewer than the service {@linkplain Site#MIN_INSTANCES needs}, one instance of another site
- * stands in for each missing one. So with one of six back, that one gets a sixth of the calls.
+ * stands in for each missing one. For example, if one of six needed instances is running, it gets a sixth of the calls.
  *
  * @param here number of instances of this site that get calls
  * @param needed number of instances that the service needs here; 1 if no instance here says so
@@ -38,7 +38,7 @@ public record Failover(int here, int needed, Map<String, Double> shares) {
         shares = Collections.unmodifiableMap(new LinkedHashMap<>(shares));
     }
 
-    /** Returns the state in English for people, such as "2 of 6 here, 67 % of calls go to us". */
+    /** Returns a human-readable summary, such as "2 of 6 here, 67 % of calls go to west". */
     public String text() {
         if (here == 0) {
             return "none here, all calls go to " + String.join(" and ", shares.keySet());
@@ -53,16 +53,15 @@ public record Failover(int here, int needed, Map<String, Double> shares) {
                 .collect(Collectors.joining(", ", cause, ""));
     }
 
-    /** Returns the number of instances that a service needs, from the word of its local ones. */
+    /**
+     * Returns the minimum number of instances that a service needs, as declared in the metadata of its local instances.
+     */
     static int needed(List<CatalogEntry> local) {
         return local.stream().mapToInt(Failover::minInstances).max().orElse(1);
     }
 
     /**
-     * Returns the list for a client that knows no priorities, and gives each element an equal part
-     * of the calls. That is the first level, and standby instances in place of missing ones. Such a
-     * list cannot give a site a percentage, so it has a drained site only if nothing better is
-     * there.
+     * Selects the instances for a client that ignores priorities and spreads calls evenly over a list. The result is the first priority level, filled up with standby instances if there are too few. A plain list cannot express site weights, so a drained site is included only if there is nothing better.
      */
     static <E> List<E> select(
             List<E> all,
@@ -87,7 +86,8 @@ public record Failover(int here, int needed, Map<String, Double> shares) {
         }
         List<E> called = new ArrayList<>(levels.get(0));
         if (!candidate.apply(called.get(0)).site().isEmpty()) {
-            // Nothing is here, so an ingress need not be listed several times to get its share.
+            // There is no local instance, so an ingress does not need duplicate entries to get its
+            // share of the calls.
             Set<Target> seen = new HashSet<>();
             called.removeIf(it -> !seen.add(target.apply(it)));
             return called;

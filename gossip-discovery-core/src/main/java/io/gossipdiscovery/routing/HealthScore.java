@@ -3,11 +3,11 @@ package io.gossipdiscovery.routing;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How far a caller relies on an instance when it divides calls among priorities, from 0 to 1. It is
+ * Rates the health of an instance from 0 to 1, which determines how a caller splits calls among priorities. It is
  * an absolute measure, whereas {@link OutlierDetector} compares an instance with its siblings. Not
  * thread-safe.
  *
- * <p>Trust drops to 0 if most calls fail. It returns gradually, so that a cold JVM does not get all
+ * <p>The score drops to 0 if most calls fail. It recovers gradually (slow start), so that a cold JVM does not get all
  * calls at once, and more slowly after each relapse.
  */
 final class HealthScore {
@@ -21,17 +21,19 @@ final class HealthScore {
     static final double RECOVERED_RATE = 0.25;
 
     /**
-     * A level is no help for another one if its rate of declined calls is higher by more than this.
+     * A priority level does not take over calls from another one if its rate of declined calls, such as HTTP 404, is higher by more than this.
      */
     static final double MAX_EXTRA_DECLINE_RATE = 0.5;
 
-    /** The trust in an instance that has just recovered. */
+    /** The score of an instance that has just recovered. */
     private static final double FIRST_VALUE = 0.05;
 
-    /** The time in which trust returns. It doubles with each relapse. */
+    /**
+     * The duration of the slow start after a recovery. It doubles each time the instance fails again.
+     */
     private static final long FIRST_RAMP_NANOS = TimeUnit.SECONDS.toNanos(20);
 
-    /** The time stops doubling at this length. */
+    /** The maximum duration of the slow start. */
     private static final long MAX_RAMP_NANOS = TimeUnit.MINUTES.toNanos(5);
 
     /** A recovery within this time after the previous one means that there was a relapse. */
@@ -39,13 +41,15 @@ final class HealthScore {
 
     private double failureRate;
 
-    /** The part of its other answers in which the instance has not done the work, as with a 404. */
+    /**
+     * The fraction of the instance's non-error responses that declined the request, such as HTTP 404.
+     */
     private double declineRate;
 
     private boolean isFailing;
     private long rampStartNanos;
 
-    /** Zero if trust was never lost. */
+    /** The duration of the current slow start, or zero if the instance has never needed one. */
     private long rampNanos;
 
     double at(long nowNanos) {
@@ -60,7 +64,9 @@ final class HealthScore {
         return declineRate;
     }
 
-    /** Returns whether its calls have shown something that only further calls can disprove. */
+    /**
+     * Returns whether past calls count against the instance, so that it needs trial calls to show that it has recovered.
+     */
     boolean needsTrial() {
         return failureRate >= RECOVERED_RATE || declineRate > MAX_EXTRA_DECLINE_RATE;
     }
@@ -74,8 +80,7 @@ final class HealthScore {
     }
 
     /**
-     * Takes the end of a call. If the calls to all siblings have been failing, one fault of this
-     * instance is enough, so that a large site is left almost as quickly as a small one.
+     * Records the outcome of a call. If calls to all siblings have been failing, a single fault marks this instance as failing, so that a large site fails over almost as quickly as a small one.
      *
      * @param faultsInARow 0 if the call had no fault. Otherwise, the length of the series of faults
      *     that the instance and its siblings have together
@@ -93,7 +98,7 @@ final class HealthScore {
         }
     }
 
-    /** Lets trust grow again from its first value. */
+    /** Begins a slow start, in which the score rises again from {@link #FIRST_VALUE}. */
     void restart(long nowNanos) {
         boolean isRelapse = rampNanos > 0 && nowNanos - rampStartNanos < RELAPSE_NANOS;
         rampNanos = isRelapse ? Math.min(2 * rampNanos, MAX_RAMP_NANOS) : FIRST_RAMP_NANOS;

@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /** Everything that one caller knows about one process. The lock of the caller guards it. */
 final class InstanceRecord {
-    /** The statistics for people are about this many latest calls. */
+    /** The number of recent calls that {@link CallStatistics} reports on. */
     private static final int SHOWN_CALLS = 20;
 
     final Target target;
@@ -31,13 +31,17 @@ final class InstanceRecord {
      */
     int turn;
 
-    /** Whether the next turn of that level is an extra one, which goes to a random member. */
+    /**
+     * Whether the next call in this instance's priority level goes to a random member instead of following the round robin.
+     */
     boolean insertsTurn;
 
     /** Null unless the instance is ejected. */
     @Nullable Ejection ejection;
 
-    /** Whether a check has confirmed the ejection. Until then, people are not told. */
+    /**
+     * Whether a connection check has confirmed the ejection. Unconfirmed ejections are not logged or displayed.
+     */
     boolean isEjectionConfirmed;
 
     /** Whether a check of the connection is waiting or running. */
@@ -80,9 +84,8 @@ final class InstanceRecord {
         if (!detector.isOutlier()) {
             outlierSinceNanos = nowNanos;
         }
-        // If the rules have left only this instance, its siblings get other requests, such as those
-        // of
-        // other sessions. That they decline fewer of those says nothing.
+        // Ignore a declined call if the application's rules pinned it to this instance, as sticky
+        // sessions do. The siblings get different requests, so their rates are not comparable.
         if (!call.isPinned || outcome != Outcome.DECLINED) {
             detector.add(isSuccess, isSlow, nowNanos);
         }
@@ -137,8 +140,7 @@ final class InstanceRecord {
     }
 
     /**
-     * An instance also stops being an outlier if its siblings end or become as bad. That is no
-     * recovery.
+     * Explains why the instance is no longer an outlier. It has not necessarily recovered, because its siblings may have stopped or become just as bad.
      */
     String whyNoOutlier() {
         int failures = Integer.bitCount(failedBits & ~declinedBits);

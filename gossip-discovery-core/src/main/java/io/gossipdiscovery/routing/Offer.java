@@ -3,10 +3,7 @@ package io.gossipdiscovery.routing;
 import io.gossipdiscovery.annotation.UnstableApi;
 
 /**
- * The lists that a {@link Caller} offers to the application's own rules, such as a filter by API
- * version. The rules get the next list only if they leave no good instance of the previous one. So
- * a preference never pins calls to an ejected instance, and a requirement finds each instance that
- * could meet it.
+ * The increasingly wide lists of instances that a {@link Caller} offers to the application's own routing rules, such as a filter by API version. The rules get the next list only if they select no usable instance from the previous one. A rule that merely prefers some instances therefore never picks an ejected one, while a strict rule still sees every instance that could satisfy it.
  *
  * @since 0.1.0
  */

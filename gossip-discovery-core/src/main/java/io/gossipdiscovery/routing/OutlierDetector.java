@@ -7,16 +7,15 @@ import java.util.concurrent.TimeUnit;
  * succeeds within four times the usual duration. Not thread-safe.
  *
  * <p>The method is the CUSUM test (Page, 1954). Each call adds the logarithm of a likelihood ratio:
- * how much more likely its outcome is if the instance spoils a third of its calls than if it is
+ * how much more likely its outcome is if the instance fails a third of its calls than if it is
  * like its siblings. So a bad call weighs much if bad calls are rare, and little if they are
  * common.
  *
  * <p>There are two sums. The <em>suspicion</em> reacts to each call and fades quickly, because it
- * only moves calls to a sibling. The <em>evidence</em> decides whether people are told, and needs
- * far more before it does.
+ * only moves calls to a sibling. The <em>evidence</em> decides whether the instance is reported as an outlier, and has a much higher threshold.
  */
 final class OutlierDetector {
-    /** The test looks for an instance that spoils this part of its calls. */
+    /** The additional fraction of bad calls that the statistical test is tuned to detect. */
     private static final double EXTRA_BAD_SHARE = 1 / 3.0;
 
     /** The counts of an instance cover about this many of its latest calls. */
@@ -31,7 +30,7 @@ final class OutlierDetector {
     /** Calls that are only slow raise the suspicion to at most this value. */
     private static final double MAX_SUSPICION_IF_SLOW = 3;
 
-    /** In this time, the suspicion falls by one. */
+    /** The time in which the suspicion score decays by one. */
     private static final double FADE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /**
@@ -40,13 +39,15 @@ final class OutlierDetector {
      */
     private static final long EVIDENCE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** Above this evidence, an instance is an outlier. It stays one down to half of it. */
+    /**
+     * An instance becomes an outlier when its evidence score exceeds this value, and remains one until the score falls to half of it.
+     */
     private static final double OUTLIER_EVIDENCE = 20;
 
     /** The evidence stops growing at this value, so that a healed instance is cleared soon. */
     private static final double MAX_EVIDENCE = 24;
 
-    /** A smaller count of recent calls is a rounding error. */
+    /** A decayed call count below this value is treated as zero. */
     private static final double MIN_RECENT_CALLS = 1e-6;
 
     private final SiblingBaseline group;
@@ -87,9 +88,11 @@ final class OutlierDetector {
         intervalCalls++;
         intervalBadCalls += isBad ? 1 : 0;
         if (siblingCalls < 1) {
-            evidence = 0; // there is nobody to differ from
+            // Without siblings to compare with, an instance cannot be an outlier.
+            evidence = 0;
         } else if (calls == 0 || nowNanos - evidenceNanos >= EVIDENCE_INTERVAL_NANOS) {
-            // If all instances begin to fail at once, the long-term share is too low for a while.
+            // Also consider the siblings' recent rate of bad calls, because the long-term rate lags
+            // behind when all instances start failing at once.
             double badShare = Math.max(usualBadShare, recentBadShareOfSiblings(nowNanos));
             double bad = intervalBadCalls / intervalCalls;
             double average = bad * logRatio(true, badShare) + (1 - bad) * logRatio(false, badShare);
@@ -127,7 +130,9 @@ final class OutlierDetector {
         }
     }
 
-    /** Takes the counts of an instance that has gone out of those of its group. */
+    /**
+     * Subtracts the counts of a removed instance from the totals that it shares with its siblings.
+     */
     void leaveGroup() {
         group.calls -= calls;
         group.badCalls = Math.max(0, group.badCalls - badCalls);

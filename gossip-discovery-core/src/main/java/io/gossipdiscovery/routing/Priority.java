@@ -9,13 +9,15 @@ import io.gossipdiscovery.annotation.UnstableApi;
  */
 @UnstableApi
 public enum Priority {
-    /** The instance runs in this site, and nothing is known against it. */
+    /** The instance runs in this site and has no known problem. */
     HEALTHY,
     /**
      * The instance gets calls if there are too few healthy ones, or if those fail. It runs in
      * another site, or the other registry of a migration does not list it yet.
      */
     STANDBY,
-    /** The instance is in doubt, and gets calls only if all others are missing or fail. */
+    /**
+     * The instance may not work, for example because it is suspect or draining. It gets calls only if all others are missing or fail.
+     */
     LAST_RESORT
 }

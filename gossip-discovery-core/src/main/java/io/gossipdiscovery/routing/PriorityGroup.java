@@ -13,30 +13,25 @@ import java.util.function.DoubleSupplier;
 import java.util.function.Function;
 
 /**
- * Instances that share their calls equally while all of them are well: those with the same
- * priority, rank and site. A level chooses among them. The lock of the caller guards it.
- *
- * <p>The rule is round robin. An instance hands its turn over only if it is suspected or has a
- * backlog, and only to a sibling that is better and has room. So quick wrong answers attract no
- * calls, and healthy instances are not overloaded with the calls of a sick one.
+ * A group of instances with the same priority, rank and site, which share calls equally while they are healthy. Guarded by the lock of the {@link Caller}. <p>Instances are chosen by round robin. A call is handed over to a sibling only if the chosen instance performs worse or has a backlog, and the sibling is better and has spare capacity. Fast error responses therefore attract no calls, and healthy instances are not overloaded with the calls of an outlier.
  */
 final class PriorityGroup<T> {
     /**
-     * An instance asks at most this many siblings to take over, so the cost of a call is constant.
+     * Maximum number of siblings that are considered for taking over a call, which keeps the cost of a choice constant.
      */
     private static final int MAX_ASKED = 5;
 
     /**
-     * After a handover, a random member gets an extra turn with this probability. If requests
-     * alternate, such as a GET that finds nothing and a POST, round robin gives each kind to the
-     * same instance, which then looks bad. An extra turn shifts that pattern, and favors nobody.
+     * The probability that an extra random pick is inserted into the round robin after a handover. If requests alternate, such as a GET that finds nothing and a POST, round robin sends each kind to the same instance, which then looks bad. The random pick shifts that pattern without favoring any instance.
      */
     private static final double EXTRA_TURN_CHANCE = 0.5;
 
-    /** Differences of suspicion up to this value are put down to chance. */
+    /** Differences between suspicion scores up to this value are treated as noise. */
     private static final double TOLERATED_SUSPICION = 1;
 
-    /** A candidate with the record of its process. An ingress may be several members. */
+    /**
+     * A candidate together with its call record. The ingress of another site may appear as several members.
+     */
     record Member<T>(Candidate<T> candidate, InstanceRecord record) {}
 
     final List<Member<T>> members;
@@ -115,9 +110,7 @@ final class PriorityGroup<T> {
     }
 
     /**
-     * Returns the sum of the trust in the instances, up to a limit. While even the best instance is
-     * trusted only in part, the limit is lower by that part, so that a large level gets its calls
-     * back as gradually as a small one.
+     * Returns the sum of the instances' health scores, capped at {@code limit}. The cap is scaled by the best score, so that a large level regains its calls as gradually as a small one.
      */
     double trust(int limit, long nowNanos) {
         if (limit == 1 && members.get(0).record.trust.at(nowNanos) == 1) {
@@ -134,7 +127,9 @@ final class PriorityGroup<T> {
         return Math.min(sum, limit * best);
     }
 
-    /** A weight lists an instance several times, but does not let it replace a missing one. */
+    /**
+     * Returns the members without duplicates. A weighted instance is listed several times, but must count only once towards the number of needed instances.
+     */
     private List<Member<T>> distinct() {
         if (distinct == null) {
             Set<T> seen = Collections.newSetFromMap(new IdentityHashMap<>(members.size()));
@@ -153,8 +148,7 @@ final class PriorityGroup<T> {
     }
 
     /**
-     * Returns whether this level declines far more requests than another one, as an ingress without
-     * the route does. It has no failures then, but cannot do the other's work.
+     * Returns whether this level declines far more requests than another one, like an ingress that answers 404 because it lacks the route. Such a level reports no failures, but cannot take over the other's calls.
      */
     boolean declinesMoreThan(PriorityGroup<?> other) {
         return declineRate() > other.declineRate() + HealthScore.MAX_EXTRA_DECLINE_RATE;
@@ -178,7 +172,7 @@ final class PriorityGroup<T> {
      */
     int nextRoundRobin(Collection<Target> excluded, DoubleSupplier random) {
         InstanceRecord keeper = members.get(0).record;
-        // As in Spring's round robin, a list with one instance does not move the turn.
+        // As in Spring's round robin, a list with a single instance does not advance the counter.
         int turn = 0;
         if (members.size() > 1) {
             turn =
@@ -197,7 +191,7 @@ final class PriorityGroup<T> {
         return first;
     }
 
-    /** Returns the sibling that takes over the turn of the member at a position, or that member. */
+    /** Returns the member at the given position, or a better sibling that should take its call. */
     Member<T> handOver(
             int position, Collection<Target> excluded, DoubleSupplier random, long nowNanos) {
         InstanceRecord own = members.get(position).record;
@@ -207,7 +201,8 @@ final class PriorityGroup<T> {
         if (siblings == 0 || suspicion <= TOLERATED_SUSPICION && !hasBacklog) {
             return members.get(position);
         }
-        // With this margin, an instance whose suspicion is higher by d keeps e^(1-d) of its turns.
+        // With this random margin, an instance whose suspicion score is higher by d keeps a
+        // fraction e^(1-d) of its calls.
         double margin = TOLERATED_SUSPICION - Math.log(1 - random.getAsDouble());
         int first = (int) (random.getAsDouble() * siblings);
         for (int i = 0; i < Math.min(MAX_ASKED, siblings); i++) {

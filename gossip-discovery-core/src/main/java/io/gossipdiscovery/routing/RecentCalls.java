@@ -15,7 +15,9 @@ final class RecentCalls {
 
     private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** The failures must span this time. It leaves 5 s of the promised 30 s to tell people. */
+    /**
+     * How long calls must keep failing before that is reported. This leaves 5 s of margin for the guarantee that a problem is visible within 30 s.
+     */
     private static final long FAILING_NANOS = 25 * SECOND_NANOS;
 
     /** Fewer failures than this are no evidence, however rare the calls are. */
@@ -24,7 +26,9 @@ final class RecentCalls {
     /** The service has recovered if most calls succeed in this time before the latest one. */
     private static final long RECOVERY_NANOS = 10 * SECOND_NANOS;
 
-    /** The calls have stopped after this time without one, or after twice their longest pause. */
+    /**
+     * A service counts as idle after this time without a call, or after twice the longest gap between its calls.
+     */
     private static final long MIN_IDLE_NANOS = 30 * SECOND_NANOS;
 
     /** Calls are forgotten after this time, or if there are more than {@link #MAX_SECONDS}. */
@@ -64,8 +68,7 @@ final class RecentCalls {
     }
 
     /**
-     * Goes back in time until it has seen enough failures over a long enough time, and returns
-     * whether they are the majority of the calls since then.
+     * Returns whether most recent calls have failed. The method looks back just far enough to cover both the minimum number of failures and the minimum duration.
      */
     synchronized boolean areFailing(long nowNanos) {
         if (seconds.isEmpty() || haveRecovered()) {

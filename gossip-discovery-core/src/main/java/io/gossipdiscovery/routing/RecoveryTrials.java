@@ -10,11 +10,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
 
 /**
- * The rare calls that find out whether a level which has lost its calls has recovered. The lock of
+ * Schedules occasional trial calls to a priority level that gets no traffic because of failures, to find out whether it has recovered. The lock of
  * the caller guards it.
  *
- * <p>After a good trial, the next one follows at once and goes to the same instance, until that is
- * trusted again. So a recovery is confirmed soon, and a lasting failure costs few calls.
+ * <p>After a good trial, the next one follows at once and goes to the same instance, until it counts as healthy again. So a recovery is confirmed soon, and a lasting failure costs few calls.
  */
 final class RecoveryTrials {
     /** One call in this many may be a trial. */
@@ -25,7 +24,9 @@ final class RecoveryTrials {
 
     private final DoubleSupplier random;
 
-    /** 0 if the current call may be a trial, and -1 if an earlier one could have been. */
+    /**
+     * Counts down the calls until the next trial. It is 0 if a trial is due, and -1 if one is overdue.
+     */
     private int callsUntilTrial;
 
     private long lastNanos;
@@ -44,14 +45,16 @@ final class RecoveryTrials {
         callsUntilTrial = isTime ? 0 : Math.max(-1, callsUntilTrial - 1);
     }
 
-    /** Returns whether a trial was due, but the instances of the call had none to test. */
+    /**
+     * Returns whether a trial was due on an earlier call, which had no failing instance to test.
+     */
     boolean isOverdue() {
         return callsUntilTrial < 0;
     }
 
     /**
      * Starts a trial if one is due, and returns its instance. Only levels are tested that would get
-     * calls if they were well.
+     * calls if they were healthy.
      */
     <T> @Nullable Member<T> start(
             List<PriorityGroup<T>> levels, double[] shares, int needed, long nowNanos) {

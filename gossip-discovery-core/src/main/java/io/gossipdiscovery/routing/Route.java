@@ -69,7 +69,7 @@ public final class Route {
         this.remoteLeftOut = Collections.unmodifiableMap(elsewhere);
     }
 
-    /** Returns the route of a client that has learned nothing from its calls. */
+    /** Creates a route from gossip alone, without considering the outcomes of calls. */
     static Route of(
             List<Candidate<CatalogEntry>> candidates,
             int needed,
@@ -80,7 +80,9 @@ public final class Route {
         return new Route(candidates, needed, reasons, remote, called, Failover.of(called, needed));
     }
 
-    /** Returns this route as a {@link Caller} follows it. */
+    /**
+     * Returns a copy of this route that reflects the ejections and the failover of a {@link Caller}.
+     */
     Route asCalled(Set<Target> called, Set<Target> ejected, Optional<Failover> failover) {
         Set<CatalogEntry> listed = new HashSet<>(entries);
         Map<CatalogEntry, Reason> seen = new LinkedHashMap<>(reasons);
@@ -126,7 +128,9 @@ public final class Route {
         /** The node of the instance was declared dead. It is only a last resort. */
         DEAD("its node was declared dead"),
 
-        /** No node vouches for the instance, and a check could not connect to its port. */
+        /**
+         * Gossip cannot confirm that the instance is running, and a check could not connect to its port.
+         */
         UNREACHABLE("no node vouches for it, and its port accepts no connection"),
         /** The caller could not connect to the instance. */
         EJECTED("this application could not connect to it"),
@@ -144,7 +148,7 @@ public final class Route {
             this.text = text;
         }
 
-        /** Returns the reason in English for people, such as "it has no port". */
+        /** Returns a human-readable description of the reason, such as "it has no port". */
         public String text() {
             return text;
         }
@@ -173,7 +177,7 @@ public final class Route {
         return candidates;
     }
 
-    /** Returns the {@link #candidates} with another description of each instance. */
+    /** Returns the {@link #candidates}, with each instance converted by the given function. */
     @UnstableApi
     public <T> List<Candidate<T>> candidates(Function<Instance, T> description) {
         return candidates.stream()
@@ -181,13 +185,17 @@ public final class Route {
                 .toList();
     }
 
-    /** Returns the number of instances below which those of other sites stand in; at least 1. */
+    /**
+     * Returns the minimum number of local instances, which is at least 1. If there are fewer, part of the calls fail over to other sites.
+     */
     @UnstableApi
     public int needed() {
         return needed;
     }
 
-    /** Returns each other live or lost instance of the service, and why it gets no calls. */
+    /**
+     * Returns the live and dead instances of the service that get no calls, each with the reason.
+     */
     @UnstableApi
     public Map<CatalogEntry, Reason> leftOut() {
         return leftOut;
@@ -210,7 +218,7 @@ public final class Route {
 
     /**
      * Returns whether the instances are called only because there are no better ones. They are then
-     * flapping, suspect, draining, lost, in a disconnected site, or ejected.
+     * flapping, suspect, draining, dead, in a disconnected site, or ejected.
      */
     public boolean isFallback() {
         return isFallback;

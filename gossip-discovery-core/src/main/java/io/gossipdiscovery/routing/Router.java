@@ -42,7 +42,7 @@ import java.util.stream.Stream;
  * threshold.
  *
  * <p>An instance has no priority, and never gets calls, if a filter rejects it, if it has no port,
- * if it is {@linkplain PortStatus#UNREACHABLE suspended}, or if it is neither {@code UP} nor {@code
+ * if it is {@linkplain PortStatus#UNREACHABLE unreachable}, or if it is neither {@code UP} nor {@code
  * DRAINING}.
  *
  * <p>Thread-safe, and takes no lock while nothing changes. Each {@code with} method returns a new
@@ -51,7 +51,9 @@ import java.util.stream.Stream;
  * @since 0.1.0
  */
 public final class Router {
-    /** The cache is cleared once it holds this many routes more than there are names. */
+    /**
+     * The cache is cleared when its size exceeds the number of known service names by this much.
+     */
     private static final int MAX_OUTDATED = 64;
 
     /** The reasons that make an instance a last resort, the most promising first. */
@@ -99,7 +101,9 @@ public final class Router {
         return new Router(this.filter.and(filter), needsPort, failsOver);
     }
 
-    /** Returns a router that keeps instances without a port, for lists that nobody calls. */
+    /**
+     * Returns a router that also includes instances without a port, which is useful for listing instances rather than calling them.
+     */
     @UnstableApi
     public Router withInstancesWithoutPort() {
         return new Router(filter, false, failsOver);
@@ -179,9 +183,7 @@ public final class Router {
     }
 
     /**
-     * Clears the reasons of the last resorts that probably work, if they are the majority. An
-     * instance in doubt only relieves healthy ones, so it never holds up a failover to another
-     * site.
+     * Treats last-resort instances that probably work as healthy if they outnumber the healthy ones. This only takes load off healthy instances, and never prevents a failover to another site.
      */
     private static void applyPanicThreshold(
             List<CatalogEntry> entries,
@@ -209,7 +211,9 @@ public final class Router {
                 && checks.get(entry.instance()) == PortStatus.ANSWERING;
     }
 
-    /** Returns what speaks against an instance. If nothing does, it can only be not needed. */
+    /**
+     * Returns the reason to report if an instance gets no calls. For an instance without any problem, that is {@link Reason#STANDBY}.
+     */
     private Reason reason(CatalogEntry entry, Map<Instance, PortStatus> checks) {
         if (!filter.test(entry.instance())) {
             return Reason.FILTERED;
@@ -241,15 +245,15 @@ public final class Router {
             @Nullable Reason reason,
             String site) {
         Priority priority = site.isEmpty() ? Priority.HEALTHY : Priority.STANDBY;
-        // A held instance is a new process after each change, but not if another node takes it
-        // over.
+        // A held instance is identified by its claim, so its call history is reset when it changes,
+        // but not when another node takes it over.
         Object process = entry.hold().<Object>map(CatalogEntry.Hold::claim).orElse(entry.node());
         Candidate<CatalogEntry> candidate =
                 Candidate.of(entry, priority).withSite(site).withProcess(process);
         if (!site.isEmpty()) {
             candidate = candidate.withSiteWeight(entry.siteWeight());
         }
-        // An instance that was stopping before its node fell silent has probably ended.
+        // An instance that was already draining when its node became suspect has probably stopped.
         boolean hasProbablyEnded = reason == Reason.SUSPECT && entry.isDraining();
         int rank = LAST_RESORTS.indexOf(hasProbablyEnded ? Reason.DEAD : reason);
         if (rank >= 0) {

@@ -3,8 +3,7 @@ package io.gossipdiscovery.routing;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What is normal for a group of instances that should answer alike: those of one site and one API
- * version. Not thread-safe.
+ * The call statistics of a group of comparable instances (same site and API version), against which each of them is measured. Not thread-safe.
  */
 final class SiblingBaseline {
     /** The usual duration is an average over about this time. */
@@ -15,7 +14,7 @@ final class SiblingBaseline {
      */
     private static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /** The usual duration is not used to call an answer slow until there were this many. */
+    /** The number of successful calls that are needed before any response is classified as slow. */
     private static final int MIN_SUCCESSES = 10;
 
     /** An answer is slow if it takes more than this many times the usual duration. */
@@ -31,7 +30,7 @@ final class SiblingBaseline {
     final DecayingCounter recentCalls = new DecayingCounter();
     final DecayingCounter recentBadCalls = new DecayingCounter();
 
-    /** The number of the latest calls to any member that have all ended with a fault. */
+    /** The number of consecutive failed calls across all instances of the group. */
     long faultsInARow;
 
     private double usualNanos;

@@ -5,9 +5,13 @@ import io.gossipdiscovery.model.SiteLink;
 import java.util.Arrays;
 import java.util.List;
 
-/** Divides the calls to a service among its levels, by the {@link HealthScore} in their instances. */
+/**
+ * Splits the calls to a service among its priority levels, according to the {@link HealthScore} of their instances.
+ */
 final class TrafficSplit {
-    /** Two levels fail alike unless their failure rates differ by more than this. */
+    /**
+     * The minimum difference between the failure rates of two priority levels at which one counts as better.
+     */
     private static final double CLEAR_DIFFERENCE = 0.25;
 
     private TrafficSplit() {}
@@ -16,12 +20,11 @@ final class TrafficSplit {
      * Returns the part of the calls that each level gets. The parts add up to 1.
      *
      * <p>The starting point is the list of a discovery client: the first level, and standby
-     * instances in place of missing ones. Each instance that is not trusted then gives its part to
-     * a trusted instance that has none yet, unless that one's level fails about as often. So if all
+     * instances in place of missing ones. The share of each failing instance then moves to a healthy instance that has none yet, unless that one's level fails about as often. So if all
      * levels fail alike, the calls stay where they were. Finally, a site that is being drained
      * passes a part of its calls on.
      *
-     * @param needed the number of trusted instances that can take all calls
+     * @param needed the number of healthy instances that can take all calls
      */
     static double[] of(List<? extends PriorityGroup<?>> levels, int needed, long nowNanos) {
         double[] shares = new double[levels.size()];
@@ -45,7 +48,9 @@ final class TrafficSplit {
         return shares;
     }
 
-    /** Prefers a later site to an earlier level, which is short of instances. */
+    /**
+     * Moves part of a draining site's share to another level. A later site is preferred, because the earlier levels are already short of instances.
+     */
     private static void applySiteWeight(
             List<? extends PriorityGroup<?>> levels, int from, double[] shares) {
         PriorityGroup<?> drained = levels.get(from);
@@ -88,9 +93,7 @@ final class TrafficSplit {
     }
 
     /**
-     * Returns the level that takes the share of another one as far as it has room. That is the
-     * level itself, unless none of its instances is trusted and another level fails clearly less
-     * often.
+     * Returns the level that should take the calls of the given level, as far as its capacity allows. This is the given level itself, unless all its instances are failing and another level fails clearly less often.
      */
     static <T> PriorityGroup<T> substitute(List<PriorityGroup<T>> levels, PriorityGroup<T> own, long nowNanos) {
         PriorityGroup<T> best = own;

@@ -16,7 +16,9 @@ public final class CallbackQueue {
     /** Estimated memory of a waiting message, without its payload. */
     private static final int MESSAGE_BYTES = 200;
 
-    /** Minimum time between two log lines. Other nodes decide how often a callback runs. */
+    /**
+     * Minimum time between two log lines about failed callbacks. Remote nodes trigger the callbacks, so they could otherwise flood the log.
+     */
     private static final long LOG_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private static final Logger log = BackgroundLog.getLogger(CallbackQueue.class);
@@ -53,7 +55,8 @@ public final class CallbackQueue {
                     waitingBytes.addAndGet(-bytes);
                     runSafely(callback);
                 });
-        waitingBytes.addAndGet(bytes); // afterwards, because execute may fail
+        // Count the bytes only after execute(), because that call may throw.
+        waitingBytes.addAndGet(bytes);
     }
 
     /** Runs code of the application, and logs its exception. Called by a callback. */

@@ -23,7 +23,9 @@ public final class SerialExecutor implements Executor {
     @Override
     public synchronized void execute(Runnable task) {
         if (!isRunning) {
-            pool.execute(this::runTasks); // first, because it fails if no thread can be started
+            // Submit to the pool before changing any state, because this throws if no thread can be
+            // started.
+            pool.execute(this::runTasks);
             isRunning = true;
         }
         tasks.add(task);
@@ -34,7 +36,8 @@ public final class SerialExecutor implements Executor {
             try {
                 task.run();
             } catch (OutOfMemoryError e) {
-                // Any task can run out of memory, and that must not end the later ones.
+                // An OutOfMemoryError in one task must not prevent the remaining tasks from
+                // running.
             }
         }
     }

@@ -22,7 +22,9 @@ import java.util.function.Consumer;
 
 /** Passes events to its subscribers on one thread. Thread-safe. */
 public final class SubscriberQueue implements EventQueue {
-    /** Maximum number of publishers whose loss waits to be reported. The oldest one is dropped. */
+    /**
+     * Maximum number of publishers with a pending notification about lost events. At the limit, the oldest notification is dropped.
+     */
     private static final int MAX_LOSSES = 1024;
 
     /** Maximum time that {@link #close} waits for the subscribers. */
@@ -78,7 +80,9 @@ public final class SubscriberQueue implements EventQueue {
         }
     }
 
-    /** Queues a notice of loss. Notices that wait are merged for each publisher. */
+    /**
+     * Queues a notification about lost events. Pending notifications for the same publisher are merged.
+     */
     public void eventsLost(EventsLost lost) {
         if (lossListeners.isEmpty()) {
             return;
@@ -114,7 +118,8 @@ public final class SubscriberQueue implements EventQueue {
             try {
                 all = List.copyOf(losses.values());
             } finally {
-                losses.clear(); // otherwise, no later loss would be reported
+                // Entries left in the map would prevent later losses from being reported.
+                losses.clear();
             }
         }
         for (EventsLost lost : all) {
@@ -141,7 +146,7 @@ public final class SubscriberQueue implements EventQueue {
         lossListeners.clear();
     }
 
-    /** Lets the thread end after the waiting events. */
+    /** Shuts the subscriber thread down once it has delivered the queued events. */
     public void shutDown() {
         thread.shutdown();
     }

@@ -10,8 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Keeps the catalog of one node. A failure of discovery removes no instance: if nobody vouches for
- * one any more, it stays as a last resort until {@link PortChecks} has evidence that it has ended.
+ * Maintains the catalog of one node. A failure of discovery alone never removes an instance: if no live node announces it any more, it stays as a last resort until {@link PortChecks} shows that it has stopped.
  *
  * <p>This class has no clock, does no I/O and is not thread-safe.
  */
@@ -21,7 +20,9 @@ public final class CatalogKeeper {
 
     private final PortChecks checks = new PortChecks();
 
-    /** When each holder ended whose orphans are not yet a last resort. */
+    /**
+     * The time at which each node that held instances went away. An entry is kept until its orphaned instances are demoted to a last resort.
+     */
     private final Map<MemberCatalog.HolderEnd, Long> endedNanos = new HashMap<>();
 
     private MemberCatalog catalog = MemberCatalog.EMPTY;
@@ -31,7 +32,9 @@ public final class CatalogKeeper {
         return catalog;
     }
 
-    /** Takes the latest members, of which the first is this node. Call {@link #advance} next. */
+    /**
+     * Updates the catalog from the latest member list, which starts with this node. Call {@link #advance} afterwards.
+     */
     public void update(List<Member> latest, long nowNanos) {
         MemberCatalog next = catalog.next(members, latest);
         next.holderEndsSince(catalog).forEach(it -> endedNanos.put(it, nowNanos));
@@ -42,7 +45,9 @@ public final class CatalogKeeper {
         set(next, nowNanos);
     }
 
-    /** Lets the time pass, and returns the connections that should be tried now. */
+    /**
+     * Applies the timeouts that have expired, and returns the port checks that should start now.
+     */
     public List<PortChecks.Check> advance(long nowNanos) {
         MemberCatalog next = catalog.without(checks.ended(nowNanos));
         for (MemberCatalog.HolderEnd end : List.copyOf(endedNanos.keySet())) {
@@ -58,7 +63,7 @@ public final class CatalogKeeper {
         return checks.start(nowNanos);
     }
 
-    /** Takes the result of a check. */
+    /** Records the result of a port check. */
     public void checked(PortChecks.Check check, TcpProbe.Result result, long nowNanos) {
         if (checks.end(check, result, nowNanos)) {
             MemberCatalog next = catalog.without(checks.ended(nowNanos));

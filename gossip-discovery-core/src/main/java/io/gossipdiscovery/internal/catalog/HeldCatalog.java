@@ -32,14 +32,15 @@ import java.util.stream.Stream;
  * The instances that members hold for others, with one entry for each key, and the links of members
  * to other sites. Immutable.
  *
- * <p>Of the copies of live members, the highest claim wins. An orphan counts only until a live
- * member has a copy or a withdrawal with its key. The links of a node that has ended stay for as
+ * <p>Several members may announce a copy of the same instance, in which case the one with the highest claim (its version number) wins. An orphan is a copy that its member no longer announces. It is listed only until a live member announces or withdraws the same key. The links of a node that has ended stay for as
  * long as its orphans, and at least for {@link MemberCatalog#ORPHAN_TIME}.
  */
 final class HeldCatalog {
     static final HeldCatalog EMPTY = new HeldCatalog(Map.of(), List.of(), List.of(), 0, null);
 
-    /** The better copy first. */
+    /**
+     * Orders the announcements of one instance so that the one to list in the catalog comes first.
+     */
     private static final Comparator<Copy> RANK =
             Comparator.comparing((Copy copy) -> copy.end != null)
                     .thenComparing(copy -> -copy.held.claim())
@@ -51,7 +52,9 @@ final class HeldCatalog {
     /** The live members that hold instances or have links. */
     private final Map<NodeId, Member> holders;
 
-    /** The copies of each key, best first. */
+    /**
+     * For each instance, what the different nodes have announced about it, sorted by {@link #RANK}.
+     */
     private final Map<Instance.Key, List<Copy>> copies = new HashMap<>();
 
     private final List<Copy> orphans = new ArrayList<>();
@@ -113,7 +116,9 @@ final class HeldCatalog {
         }
     }
 
-    /** Takes the lists that are equal from {@code earlier}, so that they keep their identity. */
+    /**
+     * Creates a catalog that reuses the unchanged lists of {@code earlier}, so that readers can detect changes by identity.
+     */
     private HeldCatalog(
             Map<NodeId, Member> holders,
             List<Copy> possibleOrphans,
@@ -166,7 +171,7 @@ final class HeldCatalog {
     }
 
     /**
-     * Of the links that ended long ago, the latest one to each site stays while that has orphans.
+     * Filters the links of nodes that have gone away. An old link is kept only if it is the latest one to a site that still has orphaned instances.
      */
     private List<EndedLink> stillNeeded(List<EndedLink> ended, List<Site.Link> live) {
         List<EndedLink> needed = new ArrayList<>();
@@ -228,7 +233,8 @@ final class HeldCatalog {
         for (Member it : holders.values()) {
             MemberCatalog.HolderEnd end = new MemberCatalog.HolderEnd(it);
             if (speaking.contains(it.id())) {
-                // Those that it still announces or has withdrawn do not become orphans.
+                // Instances that the member still announces or has explicitly withdrawn do not
+                // become orphans.
                 it.held().stream()
                         .filter(held -> isDoubted(held, next.getOrDefault(it.id(), it)))
                         .forEach(held -> nextOrphans.add(Copy.orphan(held, end, true)));
@@ -241,8 +247,7 @@ final class HeldCatalog {
     }
 
     /**
-     * Returns whether a holder has lost touch with an instance. If it then releases its copy, that
-     * is the word of one observer, so each node goes on checking the instance for itself.
+     * Returns whether a holder has lost contact with an instance. A single observer may be wrong, so if the holder then releases the instance, every node keeps it and checks its port.
      */
     private static boolean isDoubted(HeldInstance held, Member holder) {
         Optional<String> site = held.instance().site();
@@ -285,8 +290,7 @@ final class HeldCatalog {
     }
 
     /**
-     * Drops the orphans whose address a member has taken, and the old ones whose holder has a
-     * successor.
+     * Removes orphaned instances whose address now belongs to a member, and old orphans whose holder has been replaced by another node.
      */
     HeldCatalog withoutReplacedOrphans(List<Member> changed, List<Member> all) {
         if (orphans.isEmpty()) {
@@ -315,8 +319,7 @@ final class HeldCatalog {
     }
 
     /**
-     * Returns whether a member would hold an orphan if that were still wanted. A new bridge is no
-     * successor, because it learns of its clients only from their heartbeats.
+     * Returns whether a member has replaced the holder of an orphan, so that it would announce the instance if it still existed. A new bridge does not qualify, because it learns of its clients only from their heartbeats.
      */
     private static boolean isSuccessor(Member member, Copy orphan) {
         Member ended = Objects.requireNonNull(orphan.end).holder;
@@ -327,7 +330,8 @@ final class HeldCatalog {
         if (site.isEmpty()) {
             return isRestart && orphan.isBeside();
         }
-        // Without a link to that site, a node that has the other links shows that it was removed.
+        // If the member has the other links but none to this site, the site was removed from the
+        // configuration.
         return stateOfLink(member, site.get())
                 .map(it -> it == SiteLink.State.LINKED || it == SiteLink.State.EXPORT_ONLY)
                 .orElseGet(
@@ -345,7 +349,7 @@ final class HeldCatalog {
     }
 
     /**
-     * Makes the orphans of a holder a last resort. Those without a port can get no calls, and end.
+     * Demotes the orphaned instances of a holder to a last resort. Instances without a port cannot be called, so they are removed.
      */
     HeldCatalog afterOrphanTime(MemberCatalog.HolderEnd end) {
         if (!ends().contains(end)) {
@@ -363,7 +367,9 @@ final class HeldCatalog {
         return new HeldCatalog(holders, nextOrphans, nextEnded, seed, this);
     }
 
-    /** Returns the recent ends of the nodes that have left orphans or links. */
+    /**
+     * Returns the recent deaths, departures and restarts of nodes that left orphaned instances or links behind.
+     */
     List<MemberCatalog.HolderEnd> ends() {
         return Stream.concat(
                         orphans.stream()
@@ -401,7 +407,9 @@ final class HeldCatalog {
         return sites;
     }
 
-    /** Returns the best copy or withdrawal of a node other than {@code self}, or null. */
+    /**
+     * Returns the highest-ranking announcement or withdrawal of an instance by a node other than {@code self}, or null if there is none.
+     */
     @Nullable HeldInstance ofOthers(Instance.Key key, NodeId self) {
         for (Copy copy : copies.getOrDefault(key, List.of())) {
             if (!copy.holder.equals(self)) {

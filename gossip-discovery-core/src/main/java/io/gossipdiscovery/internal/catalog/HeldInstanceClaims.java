@@ -17,8 +17,7 @@ import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 
 /**
- * The instances that one node holds for others, and its withdrawals. Chooses their claims. Has no
- * clock, and is not thread-safe. The methods that change it return whether they did.
+ * Tracks the instances that one node holds or has withdrawn on behalf of other processes. It assigns each a claim, the version number that resolves conflicts between nodes. The mutating methods return whether anything changed. This class has no clock and is not thread-safe.
  */
 public final class HeldInstanceClaims {
     private final ToIntFunction<HeldInstance> size;
@@ -39,7 +38,7 @@ public final class HeldInstanceClaims {
         this.size = size;
     }
 
-    /** Returns what the node announces: its copies and withdrawals. */
+    /** Returns the held instances and the withdrawals that this node announces. */
     public List<HeldInstance> announced() {
         return List.copyOf(byKey.values());
     }
@@ -52,7 +51,7 @@ public final class HeldInstanceClaims {
     }
 
     /**
-     * Holds an instance. Raises the claim only if another instance would be listed otherwise.
+     * Starts holding an instance. Its claim is increased only if a different version of the instance would otherwise win.
      *
      * @throws IllegalArgumentException if the node has no room for it
      */
@@ -84,7 +83,9 @@ public final class HeldInstanceClaims {
         return true;
     }
 
-    /** Returns the lowest claim with which the instance is listed in spite of an earlier copy. */
+    /**
+     * Returns the lowest claim (version number) that gets the instance listed, given an earlier announcement with the same key.
+     */
     private static long neededClaim(Instance instance, @Nullable HeldInstance earlier) {
         if (earlier == null) {
             return 1;
@@ -97,12 +98,16 @@ public final class HeldInstanceClaims {
         return Math.min(HeldInstance.MAX_CLAIM, claim + 1);
     }
 
-    /** Drops the node's copy. A withdrawal stays. */
+    /**
+     * Stops holding an instance. If the instance was withdrawn, the withdrawal is still announced.
+     */
     public boolean release(Instance.Key key) {
         return get(key).isPresent() && remove(key);
     }
 
-    /** Withdraws an instance, also one that only other nodes know as an orphan. */
+    /**
+     * Announces that an instance is gone, even if it exists only as an orphan in the catalogs of other nodes.
+     */
     public boolean withdraw(Instance.Key key, MemberCatalog catalog, NodeId self, long nowNanos) {
         HeldInstance best = byKey.get(key);
         HeldInstance theirs = catalog.heldByOthers(key, self);
@@ -143,7 +148,7 @@ public final class HeldInstanceClaims {
         return isChanged;
     }
 
-    /** Drops the withdrawals that each connected node has long seen. */
+    /** Removes withdrawals that are old enough to have reached every connected node. */
     public boolean expire(long nowNanos) {
         List<Instance.Key> old =
                 withdrawnNanos.entrySet().stream()

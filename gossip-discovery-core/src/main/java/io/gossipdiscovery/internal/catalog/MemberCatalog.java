@@ -63,12 +63,16 @@ public final class MemberCatalog implements Catalog {
 
     private final long version;
 
-    /** Entries by the name of the service in lower case, sorted by node. No list is empty. */
+    /**
+     * The instances that the members run themselves, keyed by lower-case service name and sorted by node. No list is empty.
+     */
     private final Map<String, List<CatalogEntry>> own;
 
     private final HeldCatalog held;
 
-    /** The own entries of each service, and then the held ones. */
+    /**
+     * The live instances of each service: first those that members run themselves, then those held for other processes.
+     */
     private final Map<String, List<CatalogEntry>> live;
 
     private final Map<String, List<CatalogEntry>> dead;
@@ -164,14 +168,17 @@ public final class MemberCatalog implements Catalog {
         for (int i = 0; i < Math.max(before.size(), after.size()); i++) {
             Member was = i < before.size() ? before.get(i) : null;
             Member is = i < after.size() ? after.get(i) : null;
-            if (was != is && was != null) { // a member keeps its object until it changes
+            // Comparing by identity is enough, because a Member object is replaced only when it
+            // changes.
+            if (was != is && was != null) {
                 old.put(was.id(), was);
             }
             if (was != is && is != null) {
                 changed.add(is);
             }
         }
-        changed.removeIf(member -> old.remove(member.id(), member)); // it has only moved
+        // Ignore members that have only changed their position in the list.
+        changed.removeIf(member -> old.remove(member.id(), member));
 
         long seed = after.isEmpty() ? 0 : after.get(0).id().address().hashCode();
         HeldCatalog nextHeld =
@@ -188,8 +195,7 @@ public final class MemberCatalog implements Catalog {
     }
 
     /**
-     * An instance is dead if its member stops being visible without leaving. It stays so, even if
-     * the member is forgotten, until a node at that address speaks again.
+     * Computes the dead instances after a membership change. An instance is dead if its member disappears without leaving gracefully. It stays dead, even after the member is forgotten, until a node is alive at that address again.
      */
     private Map<String, List<CatalogEntry>> nextDead(
             Collection<Member> old, List<Member> changed, List<Member> all) {
@@ -218,7 +224,7 @@ public final class MemberCatalog implements Catalog {
     }
 
     /**
-     * Returns the instances that could get calls, although no node that replies vouches for them.
+     * Returns the instances that need port checks: they could receive calls, but no responsive node confirms that they are running.
      */
     List<CatalogEntry> doubtful() {
         List<CatalogEntry> found = new ArrayList<>();
@@ -268,8 +274,7 @@ public final class MemberCatalog implements Catalog {
     }
 
     /**
-     * Returns the catalog without those of the entries that are dead or orphans. A live node still
-     * announces the others, so they stay.
+     * Returns a catalog from which the given entries are removed if they are dead or orphaned. Entries that a live node still announces are kept.
      */
     MemberCatalog without(Set<CatalogEntry> ended) {
         if (ended.isEmpty()) {
@@ -288,7 +293,7 @@ public final class MemberCatalog implements Catalog {
     }
 
     /**
-     * Returns the ends of holders that an earlier catalog did not know. Pass each to {@link
+     * Returns the holders that have died, left or restarted since an earlier catalog. Pass each to {@link
      * #afterOrphanTime} after {@link #ORPHAN_TIME}.
      */
     List<HolderEnd> holderEndsSince(MemberCatalog earlier) {
@@ -310,7 +315,9 @@ public final class MemberCatalog implements Catalog {
         return held == other.held ? List.of() : held.missingIn(other.held);
     }
 
-    /** Returns the best copy or withdrawal of a node other than {@code self}, or null. */
+    /**
+     * Returns the highest-ranking announcement or withdrawal of an instance by a node other than {@code self}, or null if there is none.
+     */
     @Nullable HeldInstance heldByOthers(Instance.Key key, NodeId self) {
         return held.ofOthers(key, self);
     }
@@ -349,7 +356,9 @@ public final class MemberCatalog implements Catalog {
         return merged;
     }
 
-    /** Returns the own entries of a service, and the held ones with another id and address. */
+    /**
+     * Merges the members' own instances of a service with the held ones, skipping held instances that duplicate an id or an address.
+     */
     private static List<CatalogEntry> ownFirst(List<CatalogEntry> own, List<CatalogEntry> held) {
         Set<String> ids = new HashSet<>();
         Set<String> addresses = new HashSet<>();
@@ -397,7 +406,7 @@ public final class MemberCatalog implements Catalog {
     }
 
     /**
-     * An application may be a member and a bridge's client at once, and then its lease is no claim.
+     * Returns whether a member holds an instance at this address. A bridge's lease for the same application does not count, because an application can be both a member and a client of a bridge.
      */
     private static boolean holdsAddressOf(Member member, Instance other) {
         return member.held().stream()

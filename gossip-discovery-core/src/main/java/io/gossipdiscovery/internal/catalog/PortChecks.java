@@ -23,15 +23,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * Collects evidence about the instances for which discovery cannot vouch, by connecting to their
- * ports. A failed check suspends the calls to an instance. The instance has ended if its port
- * refuses, or if it stays silent while this node reaches others.
+ * Checks instances whose state gossip cannot confirm by connecting to their ports. A failed check marks an instance as unreachable, so that it gets no calls. The instance counts as stopped if its port refuses the connection, or keeps timing out while this node reaches others.
  *
- * <p>If many ports fail at once, this node's own network is the likelier cause, so it suspends and
- * ends none of them. This class has no clock, does no I/O and is not thread-safe.
+ * <p>If many ports fail at once, this node's own network is the likelier cause, so no instance is marked as unreachable or stopped. This class has no clock, does no I/O and is not thread-safe.
  */
 public final class PortChecks {
-    /** The time for a connection. Linux repeats a lost SYN after one second. */
+    /**
+     * The connect timeout. It allows for one lost SYN, which Linux retransmits after one second.
+     */
     public static final Duration TIMEOUT = Duration.ofMillis(1500);
 
     /** The maximum number of checks at the same time. Further ones wait. */
@@ -40,13 +39,19 @@ public final class PortChecks {
     /** The time between two checks of one port. */
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** The interval grows in a larger cluster, so that a port gets no more checks per second. */
+    /**
+     * The maximum number of checks per second that a port gets from all nodes together. In a larger cluster, each node checks less often.
+     */
     private static final int CHECKS_PER_SECOND = 50;
 
-    /** After a refusal, the other ports have this time to show that the fault is this node's. */
+    /**
+     * How long to wait before acting on a refused connection. Meanwhile, checks of other ports may show that this node's own network is at fault.
+     */
     private static final long REFUSAL_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    /** A node that reaches nothing of a site takes this many refusing ports for a firewall. */
+    /**
+     * If this many ports of a site refuse connections and nothing there is reachable, the node assumes that a firewall is the cause.
+     */
     private static final int MANY_REFUSALS = 3;
 
     private Map<String, Port> ports = new LinkedHashMap<>();
@@ -76,21 +81,24 @@ public final class PortChecks {
         long dueNanos;
         boolean isChecking;
 
-        /** The latest result that says something about the port. */
+        /** The result of the latest conclusive check. */
         Result last = Result.LOCAL_ERROR;
 
         int silences;
 
-        /** Stays true if the port accepts again, because another program may have opened it. */
+        /**
+         * Whether the port has ever refused a connection. This is not reset when it accepts again, because another program may have taken the port.
+         */
         boolean hasRefused;
 
         /**
-         * Whether an open port no longer suggests that the instance runs, because a check has
-         * failed, even if excused, or because a new instance has probably replaced it.
+         * Whether an open port is no longer evidence that the instance is running. This is set after any failed check, and when a new instance has probably replaced this one.
          */
         boolean isDiscredited;
 
-        /** When a refusal becomes final. */
+        /**
+         * The time from which a refused connection counts as proof that the instance has stopped.
+         */
         long finalNanos;
 
         Optional<String> site() {
@@ -144,7 +152,7 @@ public final class PortChecks {
         return due.stream().map(it -> new Check(it, nowNanos)).toList();
     }
 
-    /** Takes the result of a check. Returns whether it is news. */
+    /** Records the result of a check, and returns whether it provided new information. */
     boolean end(Check check, Result result, long nowNanos) {
         Port port = check.port;
         running--;
@@ -169,9 +177,7 @@ public final class PortChecks {
     }
 
     /**
-     * Forgets the failures that a fault of this node's network explains. Silence is explained if
-     * this node has lost more of a site than it reaches there. A refusal comes from a running
-     * machine, so it is explained only if this node reaches nothing of that site.
+     * Discards failed checks that are probably caused by this node's own network. Timeouts are discarded if more of a site is unreachable than reachable. Refused connections come from a running machine, so they are discarded only if nothing in that site is reachable.
      */
     private void excuseIfManyFail() {
         Map<Optional<String>, List<Port>> sites =
@@ -188,7 +194,9 @@ public final class PortChecks {
                 });
     }
 
-    /** Returns whether further refusals could still make this node suspect itself. */
+    /**
+     * Returns whether further refused connections could still show that a firewall is blocking this node.
+     */
     private boolean mayBeFirewall(Port port) {
         return (port.site().isPresent() || peers == 0)
                 && ports.values().stream().filter(it -> it.site().equals(port.site())).count()
@@ -214,8 +222,8 @@ public final class PortChecks {
             if (port.hasRefused || port.silences > 0) {
                 port.entries.forEach(it -> verdicts.put(it.instance(), PortStatus.UNREACHABLE));
             } else if (port.last == Result.ACCEPTED && !port.isDiscredited) {
-                // An expired lease is more than a fault of discovery, or self-preservation would
-                // apply.
+                // An open port does not override an expired lease. If only discovery had failed,
+                // the bridge would have entered self-preservation instead of expiring it.
                 port.entries.stream()
                         .filter(it -> !hasExpired(it))
                         .forEach(it -> verdicts.put(it.instance(), PortStatus.ANSWERING));
@@ -229,8 +237,7 @@ public final class PortChecks {
     }
 
     /**
-     * Takes a new instance for the replacement of one that is being checked. Otherwise, dead
-     * instances behind a proxy would add up until they outnumber the living ones.
+     * Assumes that a new instance replaces one that is being checked. A proxy keeps the ports of dead instances open, so they would otherwise accumulate and outnumber the live ones.
      */
     void replacedBy(Instance successor) {
         ports.values().stream()

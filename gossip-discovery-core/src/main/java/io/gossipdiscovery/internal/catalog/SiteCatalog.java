@@ -38,11 +38,13 @@ final class SiteCatalog {
     private final List<Site> sites;
     private final Optional<String> home;
 
-    /** Outlives the link nodes, because the ingress of this site calls names that end in it. */
+    /**
+     * The last known name of this site. It is kept after the link nodes are gone, because this site's ingress calls service names that end in it.
+     */
     private final Optional<String> lastHome;
 
     /**
-     * Takes the lists that are equal from {@code earlier}, so that they keep their identity.
+     * Creates a catalog that reuses the unchanged lists of {@code earlier}, so that readers can detect changes by identity.
      *
      * @param imports sorted by key. Those of a site to which there is no link are left out
      * @param seed differs between nodes, so that they do not all call the same imports
@@ -86,7 +88,7 @@ final class SiteCatalog {
     }
 
     /**
-     * Returns the report that counts if link nodes differ: the first in order, of those that reply.
+     * Chooses the authoritative report when link nodes disagree about a site: the first in failover order among the nodes that reply.
      */
     private static SiteLink leading(List<Site.Link> links) {
         return Collections.min(
@@ -125,7 +127,9 @@ final class SiteCatalog {
         return list.size();
     }
 
-    /** An orphan is not trusted: a link node with a working link would hold it if it still ran. */
+    /**
+     * Sets the status of an imported instance. An orphan is suspect even if the site is linked, because a link node would announce it if it were still running.
+     */
     private static CatalogEntry withStatus(CatalogEntry entry, boolean isLinked) {
         MemberStatus status =
                 isLinked && !entry.isOrphan() ? MemberStatus.ALIVE : MemberStatus.SUSPECT;

@@ -39,19 +39,20 @@ public final class Limits {
     /** Maximum number of other sites to which one node has links. */
     public static final int LINKS = 64;
 
-    /** Size of a node's held instances at which it takes no further one, in bytes. */
+    /** The total size of held instances, in bytes, at which a node refuses to hold more. */
     public static final int FULL_HELD_BYTES = HELD_INSTANCES * 790;
 
     /**
-     * Maximum size of a node's held instances and withdrawals together, in bytes. A full node has
-     * room to change and withdraw some.
+     * Maximum size of a node's held instances and withdrawals together, in bytes. The margin lets a node that is full still update and withdraw instances.
      */
     public static final int HELD_BYTES = FULL_HELD_BYTES + 6 * 1024;
 
     /** Maximum number of problems in the metadata of a node, including kinds of later releases. */
     public static final int PROBLEMS = 16;
 
-    /** The room for a node's own problems, in bytes. One of each kind fits. */
+    /**
+     * The metadata space reserved for a node's problems, in bytes. It is enough for one problem of each kind.
+     */
     public static final int PROBLEM_BYTES = 900;
 
     /** Maximum size of everything that a node announces, in bytes. It fits one TCP packet. */

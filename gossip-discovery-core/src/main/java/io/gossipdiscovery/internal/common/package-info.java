@@ -1,4 +1,4 @@
-/** Small helpers that all layers use: limits, checks of text from other members, a bounded map. */
+/** The size limits that all layers share, and the validation of names and metadata against them. */
 @NullMarked
 package io.gossipdiscovery.internal.common;
 

@@ -25,7 +25,9 @@ public final class EncryptionKey {
      */
     public static final EncryptionKey PLAIN = new EncryptionKey(0, new byte[1], null);
 
-    /** Advice for messages. No message contains a key, because logs are stored and shared. */
+    /**
+     * The hint that error messages give for creating a key. They never contain an actual key, because logs are stored and shared.
+     */
     public static final String HOW_TO_CREATE =
             "This command creates a key: openssl rand -base64 32";
 
@@ -34,12 +36,16 @@ public final class EncryptionKey {
 
     private static final int SECRET_BYTES = 32;
 
-    /** The text of a read-only key starts with this. No text in base64 does. */
+    /**
+     * The prefix of a read-only key. It cannot occur in a normal key, because Base64 has no hyphen.
+     */
     private static final String READ_ONLY_PREFIX = "read-";
 
     private final int mark;
 
-    /** The key from which those of the sessions are derived. It encrypts nothing itself. */
+    /**
+     * The master key from which session keys are derived. It is never used for encryption directly.
+     */
     private final SecretKey clusterKey;
 
     /** The key that is derived from this one, or null if this is plain or read-only itself. */

@@ -27,7 +27,8 @@ public record KeyRing(List<EncryptionKey> keys) {
                         .distinct()
                         .map(text -> EncryptionKey.parse(text, cluster))
                         .toList();
-        // Read-only keys may have equal marks, because nobody can choose them.
+        // Only full keys need distinct ids. Read-only keys are derived, so users cannot avoid a
+        // collision between them.
         List<EncryptionKey> full = keys.stream().filter(key -> !key.isReadOnly()).toList();
         if (full.stream().map(EncryptionKey::mark).distinct().count() < full.size()) {
             throw new IllegalArgumentException(
@@ -43,8 +44,7 @@ public record KeyRing(List<EncryptionKey> keys) {
     }
 
     /**
-     * Returns one byte that stands for the keys after the first: the sum of their marks. {@code
-     * plain} counts with the mark of the first key, so that each additional entry changes the sum.
+     * Returns a one-byte checksum of all keys except the first, which is the sum of their ids. For {@code plain}, the id of the first key is used instead of 0, so that every additional entry changes the sum.
      */
     int otherMarks() {
         int sum = 0;

@@ -52,8 +52,7 @@ public final class KeySource {
     }
 
     /**
-     * Reads the keys of a client that does not join. Either all are read-only or none, so that a
-     * client with the key of the cluster believes nobody who has only a read-only key.
+     * Reads the keys of a client that does not join. Full and read-only keys cannot be mixed. Otherwise, someone with only a read-only key could forge answers to a client that has the full key.
      *
      * @throws IllegalArgumentException if a key is invalid, or if the setting or file is empty
      */
@@ -125,7 +124,8 @@ public final class KeySource {
                 }
             }
             problem = "";
-        } catch (OutOfMemoryError e) { // would end the polling for good
+        } catch (OutOfMemoryError e) {
+            // An uncaught error would cancel the periodic task permanently.
             latest = List.of();
         } catch (IllegalArgumentException e) {
             String message = String.valueOf(e.getMessage());

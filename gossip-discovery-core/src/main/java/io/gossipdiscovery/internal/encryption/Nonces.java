@@ -24,7 +24,9 @@ final class Nonces {
     /** The size of a session id and a packet counter. */
     static final int BYTES = SESSION_BYTES + Integer.BYTES;
 
-    /** If the two clocks move apart by more than this between two packets, new sessions start. */
+    /**
+     * If the wall clock and the monotonic clock drift apart by more than this between two packets, new sessions start.
+     */
     private static final long MAX_DRIFT_MILLIS = 100;
 
     /**
@@ -37,8 +39,8 @@ final class Nonces {
     private final InstantSource wallClock;
     private final LongSupplier nanoClock;
 
-    // Separate, so that a slow TCP packet is not mistaken for a replay after many newer UDP
-    // packets.
+    // UDP and TCP use separate sessions, so that a slow TCP packet is not mistaken for a replay
+    // after many newer UDP packets.
     private final Session udp = new Session();
     private final Session tcp = new Session();
 
@@ -86,7 +88,8 @@ final class Nonces {
         private byte[] next(long nowNanos) {
             if (counter == 0) {
                 idHigh = random.nextLong();
-                // Includes the time, because a copy has the same state of the random generator.
+                // Mix in the time, because processes restored from the same snapshot would generate
+                // the same random numbers.
                 idLow =
                         random.nextLong()
                                 ^ WireFormat.mix(WireFormat.mix(nowNanos) ^ wallClock.millis());

@@ -74,7 +74,7 @@ public final class PacketCipher {
     /** The sessions of other nodes by their ids. */
     private final Map<UUID, Session> sessions;
 
-    /** For each peer, the two bytes about its list of keys from its latest packet. */
+    /** For each peer, the key id and the checksum of the other keys from its latest packet. */
     private final Map<Address, Integer> peerKeys;
 
     private final Cipher encryption = cipher();
@@ -242,8 +242,7 @@ public final class PacketCipher {
     }
 
     /**
-     * Decrypts a packet into {@code plain}, after the room for its prefix. Returns the key that has
-     * worked.
+     * Decrypts a packet into {@code plain}, leaving space at the start for the packet prefix. Returns the key that decrypted it.
      */
     private SessionKey decrypt(
             TransportKind transport, byte[] encrypted, byte[] plain, @Nullable SessionKey cached) {

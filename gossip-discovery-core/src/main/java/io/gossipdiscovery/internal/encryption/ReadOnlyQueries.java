@@ -19,7 +19,9 @@ import java.util.function.Function;
  * reader could use up the packet numbers of a member, or change what is known about its keys.
  */
 public final class ReadOnlyQueries {
-    /** Maximum number of remembered readers. Beyond it, a recorded query is answered once more. */
+    /**
+     * Maximum number of read-only clients that replay protection tracks. If a client is evicted, a replay of its query is answered again.
+     */
     private static final int MAX_READERS = 4096;
 
     /**
@@ -28,18 +30,22 @@ public final class ReadOnlyQueries {
      */
     private static final long BYTES_PER_SECOND = 4 << 20;
 
-    /** The bytes of this time can be sent at once. */
+    /** The burst size of the rate limit, expressed as a time at the full rate. */
     private static final long BURST_NANOS = TimeUnit.SECONDS.toNanos(4);
 
-    /** A shorter answer counts with this size, because it takes time, too. */
+    /**
+     * The minimum size that an answer is charged against the rate limit, because even a short answer costs processing time.
+     */
     private static final long MIN_ANSWER_BYTES = 16 << 10;
 
     private final PacketCipher members;
 
-    /** Null until the first query, because most nodes never get one. */
+    /**
+     * The cipher for read-only clients. It is created on the first query, because most nodes never receive one.
+     */
     private @Nullable PacketCipher readers;
 
-    /** When the answers so far are within the limit again. */
+    /** The time at which the rate limit will have caught up with the answers sent so far. */
     private long paidNanos;
 
     /**

@@ -35,7 +35,7 @@ public final class Supervisor {
     private static final Logger log = BackgroundLog.getLogger(Supervisor.class);
 
     /**
-     * The node. Called on the thread of the supervisor. After an exception, all calls are repeated.
+     * The callbacks through which the supervisor restarts the node. They run on the supervisor's thread, and the whole restart is retried if one throws.
      */
     public interface Owner {
         /**
@@ -85,7 +85,7 @@ public final class Supervisor {
         engine.eventLoop().failedFatally(new Renewal());
     }
 
-    /** Takes the place of the error if an engine is replaced on purpose. */
+    /** Passed instead of a fatal error when a working engine is replaced deliberately. */
     private static final class Renewal extends RuntimeException {
         private static final long serialVersionUID = 1;
     }
@@ -106,7 +106,9 @@ public final class Supervisor {
             try {
                 if (engine.eventLoop().fatalError() == null) {
                     LockSupport.parkNanos(CHECK_NANOS);
-                    Thread.interrupted(); // otherwise, the thread could never park again
+                    // Clear the interrupt flag, because parking returns immediately while it is
+                    // set.
+                    Thread.interrupted();
                     checkProgress();
                 } else {
                     restart();
@@ -135,7 +137,7 @@ public final class Supervisor {
     private void restart() throws InterruptedException {
         Engine failed = engine;
         boolean isRenewal = failed.eventLoop().fatalError() instanceof Renewal;
-        // After a failed attempt, a renewal waits too.
+        // A deliberate replacement starts immediately, unless an earlier attempt has failed.
         if ((!isRenewal || hasLoggedFailedRestart) && !pause()) {
             return;
         }
@@ -190,7 +192,7 @@ public final class Supervisor {
                 hasLoggedFailedRestart = true;
             }
         } catch (Throwable e) {
-            // the next attempt logs it
+            // Logging failed as well. The next restart attempt tries again.
         }
     }
 

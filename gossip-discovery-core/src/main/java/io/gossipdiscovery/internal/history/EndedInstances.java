@@ -39,7 +39,9 @@ final class EndedInstances {
      */
     static final int MAX_INSTANCES = Message.Ended.MAX_INSTANCES;
 
-    /** If a node leaves this soon after it removed an instance, both belong to one stop. */
+    /**
+     * If a node leaves within this time of deregistering an instance, the two events are treated as a single shutdown.
+     */
     private static final Duration ONE_STOP = Duration.ofMinutes(1);
 
     /** The live members, each as it was when it last had metadata. */
@@ -51,7 +53,7 @@ final class EndedInstances {
     /** The running members of which this node has not heard since it began to join again. */
     private final Set<Address> unconfirmed = new HashSet<>();
 
-    /** In the order in which this node learned of them. */
+    /** The ended instances, in the order in which this node learned of them. */
     private final List<EndedInstance> ended = new ArrayList<>();
 
     /** The number of entries in {@link #ended}, by {@link Instance.Key#service}. */
@@ -118,7 +120,7 @@ final class EndedInstances {
         if (last != null && last.metadata().equals(after.metadata())) {
             return;
         }
-        // Only an instance that is UP ends the record of another process.
+        // The record of an earlier process is removed only once the new instance is UP.
         Set<Identity> all = identities(after);
         Set<Identity> up =
                 identities(after.instances().stream().filter(EndedInstances::isUp).toList());
@@ -216,7 +218,9 @@ final class EndedInstances {
         }
     }
 
-    /** As the latest end of its service, such a stop would make a crash look repaired. */
+    /**
+     * Returns whether an instance stopped without ever becoming UP after a crash in its service. Recording that orderly stop would hide the crash.
+     */
     private boolean isFailedRestart(EndedInstance end) {
         return !end.isCrash()
                 && !wasUp(end.node(), end.instance())
@@ -265,7 +269,9 @@ final class EndedInstances {
         return identities;
     }
 
-    /** What stays equal if an instance runs again. An id alone is unique only within its node. */
+    /**
+     * Identifies an instance across restarts. The id alone is not enough, because it is unique only within a node.
+     */
     private record Identity(Instance.Key key, String host, int port) {
         static Identity of(Instance instance) {
             return new Identity(instance.key(), instance.host(), instance.port());

@@ -115,7 +115,9 @@ public final class History implements SwimListener {
         return ended.list(now());
     }
 
-    /** Records the held instances that have ended. They have no member whose end would tell. */
+    /**
+     * Records held instances that have left the catalog. They are not members, so no membership event reports their end.
+     */
     public void catalogChanged(MemberCatalog before, MemberCatalog after) {
         List<CatalogEntry> gone = before.heldMissingIn(after);
         List<CatalogEntry> added = after.heldMissingIn(before);
@@ -262,7 +264,9 @@ public final class History implements SwimListener {
         }
     }
 
-    /** A node that reaches only a few of its peers will soon consider itself isolated again. */
+    /**
+     * Returns whether most peers are suspect, in which case this node will probably consider itself isolated again soon.
+     */
     private boolean suspectsMostPeers() {
         List<Member> peers =
                 members.values().stream()

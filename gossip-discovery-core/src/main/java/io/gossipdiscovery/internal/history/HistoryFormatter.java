@@ -7,7 +7,9 @@ import java.util.List;
 
 /** Formats probe results and failure reasons for a member's history. */
 public final class HistoryFormatter {
-    /** Separates the steps of two processes at one address. */
+    /**
+     * The history line that marks where a new process replaced an earlier one at the same address.
+     */
     public static final String RESTARTED = "started, and replaced an earlier process";
 
     private HistoryFormatter() {}

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The lines in which nodes state their settings and problems. */
+/** Formats and parses the text lines in which nodes report their settings and problems. */
 public final class SettingsReportFormat {
     private SettingsReportFormat() {}
 

@@ -22,7 +22,9 @@ public final class VersionConflicts implements SwimListener {
 
     static final Duration PERIOD = Duration.ofMinutes(10);
 
-    /** A conflict explains a seed for this long after its last packet. */
+    /**
+     * How long after a seed's last packet a version conflict is still reported as the reason why it cannot be joined.
+     */
     private static final Duration CURRENT = Duration.ofMinutes(1);
 
     /** Maximum number of peers to remember. A forgotten one can be logged again. */

@@ -47,7 +47,9 @@ public final class LocalServices {
     /** The state of the node's links, sorted by the name of the other site. */
     private volatile List<SiteLink> links = List.of();
 
-    /** The addresses that the node has guessed wrongly, and the one that it has now. */
+    /**
+     * The addresses that this node advertised before it corrected its automatic choice, and its current address.
+     */
     private final Set<String> formerHosts = new HashSet<>();
 
     private String host;
@@ -117,7 +119,9 @@ public final class LocalServices {
         return update(List.of(key), List.of());
     }
 
-    /** Takes the instances along if the node gets another address, also those registered later. */
+    /**
+     * Rewrites the host of this node's instances after its advertised address has changed. This also applies to instances that are registered later.
+     */
     synchronized void moveTo(Address address) {
         formerHosts.add(host);
         host = address.host();
@@ -197,9 +201,13 @@ public final class LocalServices {
         publish();
     }
 
-    /** Adds the lock, the catalog and the time to {@link HeldInstanceClaims}. */
+    /**
+     * Implements the public API on top of {@link HeldInstanceClaims}, supplying it with locking, the catalog and the current time.
+     */
     private final class Held implements HeldInstances {
-        /** Old withdrawals are dropped at this interval, so that many of them make one change. */
+        /**
+         * Expired withdrawals are removed at this interval, so that many removals are batched into one metadata update.
+         */
         private static final long EXPIRY_SECONDS = 10;
 
         private final ScheduledExecutorService background;

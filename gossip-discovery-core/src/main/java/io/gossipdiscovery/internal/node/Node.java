@@ -103,7 +103,9 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
     /** Whether a failed engine had events that were not confirmed. Used by the supervisor. */
     private boolean hasLostEvents;
 
-    /** The latest check of the advertised address that another node has caused. */
+    /**
+     * The latest check of the advertised address that was triggered by a request from another node.
+     */
     private volatile Future<?> addressCheck = CompletableFuture.completedFuture(null);
 
     private Node(
@@ -182,15 +184,16 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
      */
     @Override
     public void askedForId(Address from) {
-        // A node repeats its request, so one that arrives during another one's check can be
-        // skipped.
+        // Skip this request if a check is already running. The other node will repeat it.
         if (!joined.isDone() && addressCheck.isDone()) {
             addressCheck =
                     threads.background().submit(() -> reconsiderAddress(List.of(from), false));
         }
     }
 
-    /** A seed may have had no route at the start, or another node may have found this one. */
+    /**
+     * Checks the advertised address again when the first peer is found. The initial choice may be wrong if there was no route to a seed at startup, or if the peer made contact first.
+     */
     private void firstPeerFound() {
         List<Address> others = new ArrayList<>(peerSearch.addresses());
         List<Address> peers = view.members().stream().skip(1).map(it -> it.id().address()).toList();

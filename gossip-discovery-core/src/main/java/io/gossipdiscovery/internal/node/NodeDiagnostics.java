@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 
-/** Answers {@link NodeInspector} from the parts of a node. */
+/** Implements {@link NodeInspector} by delegating to the components of a node. */
 final class NodeDiagnostics implements NodeInspector {
     private final Node node;
     private final Seeds seeds;

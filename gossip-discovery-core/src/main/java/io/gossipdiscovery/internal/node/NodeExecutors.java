@@ -88,7 +88,7 @@ final class NodeExecutors {
         return keyFile;
     }
 
-    /** Returns the threads that connect to the ports of last resorts. */
+    /** Returns the executor for the port checks of last-resort instances. */
     Executor checks() {
         return checks;
     }
@@ -113,7 +113,8 @@ final class NodeExecutors {
         seeds.shutdownNow();
         keyFile.shutdown();
         checks.shutdownNow();
-        futures.shutdown(); // not interrupted: the application may continue its own work there
+        // Do not interrupt these threads, because application code may be running on them.
+        futures.shutdown();
         List<ExecutorService> ending = List.of(background, events, callbacks);
         ending.forEach(ExecutorService::shutdown);
         if (isCurrent()) {

@@ -170,7 +170,9 @@ final class NodeMessaging implements Messaging {
                 Limits.checkName("name", name), Objects.requireNonNull(handler, "handler"));
     }
 
-    /** Updates what the members have confirmed. Called on the event loop. */
+    /**
+     * Updates the size of the backlog of unconfirmed events. Called at the end of each event loop iteration.
+     */
     void turnEnded(Swim swim) {
         if (backlogBytes > 0) {
             backlogBytes = swim.eventBacklogBytes();
@@ -195,7 +197,9 @@ final class NodeMessaging implements Messaging {
     }
 
     private long unconfirmedBytes() {
-        return queuedBytes.get() + backlogBytes; // in this order, an event that moves counts twice
+        // Read in this order, an event that moves from the queue to the backlog is counted twice
+        // rather than missed.
+        return queuedBytes.get() + backlogBytes;
     }
 
     /** Removes a queue, after it has got the events that this node has published so far. */

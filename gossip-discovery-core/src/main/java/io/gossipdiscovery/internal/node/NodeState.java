@@ -121,11 +121,14 @@ public final class NodeState implements SwimListener {
 
     /** Copies the protocol's member list, if changed, and notifies watchers. Event loop only. */
     void publish(Swim swim) {
-        hasView = hasView && swim.hasView(); // before a first peer becomes visible
+        // Update this flag before the first peer becomes visible to the application.
+        hasView = hasView && swim.hasView();
         if (isChanged && !isRejoining) {
             copyMembers(swim);
         }
-        isJoining = isJoining && swim.expectsMembers(); // last, so that the catalog is complete
+        // Update this flag last, so that the catalog is complete when the application sees that
+        // joining has ended.
+        isJoining = isJoining && swim.expectsMembers();
         reachedBy = swim.reachedBy();
         hasView = swim.hasView();
     }
@@ -224,7 +227,8 @@ public final class NodeState implements SwimListener {
     public void rejoinChanged(boolean isRejoining) {
         this.isRejoining = isRejoining;
         isChanged = true;
-        isNotifying.set(false); // a failed engine may have set it without starting the task
+        // A failed engine may have set the flag without starting the notification task.
+        isNotifying.set(false);
     }
 
     @Override

@@ -80,7 +80,8 @@ final class PeerSearch {
 
     private void lookUp(Consumer<List<Address>> found) {
         if (nextLookup != null) {
-            nextLookup.cancel(false); // planned for an earlier engine
+            // Cancel the lookup that was scheduled for the previous engine.
+            nextLookup.cancel(false);
         }
         long seconds = view.peers() == 0 ? LOOK_UP_SECONDS_ALONE : LOOK_UP_SECONDS;
         nextLookup = threads.background().schedule(() -> lookUp(found), seconds, TimeUnit.SECONDS);

@@ -54,7 +54,7 @@ final class ProblemMonitor {
         missingIn(before, problems).forEach(it -> log.warn("Problem: {}", it.text()));
     }
 
-    /** Returns the problems that another list lacks. A change of wording makes no new problem. */
+    /** Returns the problems that are not in {@code other}. Differences in wording are ignored. */
     private static List<Problem> missingIn(List<Problem> other, List<Problem> all) {
         Set<String> known = other.stream().map(ProblemMonitor::key).collect(Collectors.toSet());
         return all.stream().filter(it -> !known.contains(key(it))).toList();

@@ -27,7 +27,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Answers {@link GossipDiscovery} from the parts of a node. */
+/** Implements {@link GossipDiscovery} by delegating to the components of a node. */
 public final class RunningNode implements GossipDiscovery {
     private final Node node;
     private final Diagnostics diagnostics;

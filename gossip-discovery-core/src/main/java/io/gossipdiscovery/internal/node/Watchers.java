@@ -25,7 +25,9 @@ import java.util.function.Supplier;
  * and occupies at most one thread.
  */
 final class Watchers {
-    /** A change that finds a watcher busy with one call for this long causes a warning. */
+    /**
+     * A warning is logged if a change arrives while a watcher has been blocked in one call for this long.
+     */
     static final long SLOW_CALL_SECONDS = 10;
 
     private static final Logger log = BackgroundLog.getLogger(Watchers.class);
@@ -84,7 +86,8 @@ final class Watchers {
         /** The snapshot of the previous call. Only the running call uses it. */
         private @Nullable T seen;
 
-        // The remaining fields are guarded by this object, which no application code runs under.
+        // The remaining fields are guarded by this object's lock, which is never held while
+        // application code runs.
 
         /** Whether a call is waiting for the executor or running. */
         private boolean isBusy;

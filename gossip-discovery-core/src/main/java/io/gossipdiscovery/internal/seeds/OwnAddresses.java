@@ -36,9 +36,7 @@ public final class OwnAddresses {
     }
 
     /**
-     * Returns the addresses of this machine from which it reaches the given ones, without
-     * repetitions. Those that are among the given ones come first, because other nodes know them
-     * already. Leaves out what other machines cannot use. Sends no packet.
+     * Returns the distinct local addresses that this machine would use to reach the given addresses, without sending a packet. Local addresses that are themselves in the given list come first, because other nodes already know them. Addresses that other machines cannot use are omitted.
      */
     public static List<Address> addressesTowards(List<Address> others) {
         return others.stream()

@@ -81,7 +81,8 @@ public final class BackgroundLog {
         } catch (RejectedExecutionException e) {
             return false;
         } catch (OutOfMemoryError e) {
-            // No thread can be started, and this line may be the only one that says so.
+            // No thread can be started, so log on the calling thread. This line may be the only
+            // report of that problem.
             task.run();
         }
         return true;

@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
-/** Finds the names that somebody may have meant by an unknown name. */
+/** Suggests known names that resemble a misspelled one, for "did you mean" messages. */
 public final class SimilarNames {
     private static final int MAX_NAMES = 3;
 

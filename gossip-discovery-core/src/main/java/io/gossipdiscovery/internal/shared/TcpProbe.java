@@ -25,7 +25,7 @@ import java.util.Optional;
  * Result} interpret the outcome.
  */
 public final class TcpProbe implements AutoCloseable {
-    /** The time for which a probe waits unless its caller has a reason for another one. */
+    /** The default timeout of a probe. */
     public static final Duration USUAL_TIMEOUT = Duration.ofSeconds(1);
 
     /** The number of probes in a row without a reply after which a port counts as down. */
@@ -161,8 +161,7 @@ public final class TcpProbe implements AutoCloseable {
     }
 
     /**
-     * Closes this side, and waits until the server reacts. Otherwise the next probes would fill the
-     * queue of a busy server, which has only five places in Python.
+     * Closes the client side of the connection and waits for the server to react. Otherwise, repeated probes could fill the accept queue of a busy server, which holds only five connections in Python.
      *
      * @return whether the server has closed or reset the connection, or has sent data, in time
      */

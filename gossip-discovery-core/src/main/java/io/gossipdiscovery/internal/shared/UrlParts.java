@@ -7,8 +7,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Checks the texts from which callers build a URL. A text that passes is one part of the URL, and
- * cannot change the other parts. Does no lookups. Thread-safe.
+ * Validates the strings from which callers build a URL, so that a value for one part of the URL cannot alter the other parts. This class does no DNS lookups and is thread-safe.
  */
 public final class UrlParts {
     private static final Pattern WORD = Pattern.compile("\\w[\\w.-]*");

@@ -108,7 +108,8 @@ final class PacketHandler {
         }
         Address source = packet.sender().address();
         if (packet.message() instanceof Message.Replaced && members.get(source) == null) {
-            // A stranger has the address of a former member. It may belong to another cluster.
+            // An unknown node now uses the address of a former member. It may belong to another
+            // cluster.
             if (members.former().mayBeReused(source)) {
                 members.former().remove(source);
             }

@@ -335,7 +335,9 @@ public final class Swim {
         return joiner.expectsMembers();
     }
 
-    /** Whether this node knows what a peer knows, or has nobody to ask. */
+    /**
+     * Returns whether this node has received a peer's member list, or has no seeds to ask for one.
+     */
     public boolean hasView() {
         return joiner.hasView();
     }

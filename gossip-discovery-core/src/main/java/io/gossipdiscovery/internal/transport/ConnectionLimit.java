@@ -11,8 +11,7 @@ import java.util.stream.Collectors;
 
 /**
  * Limits a group of inbound connections, and the heap that they hold together. At a limit, the host
- * with the most connections loses its oldest one. So a stranger gains nothing by holding
- * connections, by sending slowly or by opening many. Used on the event loop.
+ * with the most connections loses its oldest one. An attacker therefore cannot lock others out with idle, slow or numerous connections. Used on the event loop.
  */
 final class ConnectionLimit {
     private final int maxConnections;
@@ -41,7 +40,9 @@ final class ConnectionLimit {
         held.put(connection, 0L);
     }
 
-    /** Records how many bytes a connection holds now. One alone may exceed the limit. */
+    /**
+     * Records how many bytes a connection currently buffers. A single connection is allowed to exceed the limit on its own.
+     */
     void setBytes(InboundConnection connection, long now) {
         Long before = held.replace(connection, now);
         if (before != null) {

@@ -94,7 +94,9 @@ public final class EncryptedTransport implements Transport {
             return decrypted != null && listener.packetReceived(kind, from, decrypted);
         }
 
-        /** Logs no wrong key: the client is no node, and tells its user. */
+        /**
+         * Handles the query of a read-only client. A wrong key is not logged here, because the client reports it to its own user.
+         */
         @Override
         public List<ByteBuffer> queryReceived(Address from, ByteBuffer request) {
             try {

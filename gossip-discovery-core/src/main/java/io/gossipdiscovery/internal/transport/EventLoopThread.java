@@ -37,7 +37,9 @@ public final class EventLoopThread implements Executor, AutoCloseable {
     private final Counters counters;
     private final CompletableFuture<Throwable> firstFailure = new CompletableFuture<>();
 
-    /** Created in advance, because the usual reason is that no memory is left. */
+    /**
+     * The error to report if the thread ends unexpectedly. It is allocated in advance, because the usual cause is that memory has run out.
+     */
     private final Throwable ended =
             new IllegalStateException("The event loop or its port has ended");
 
@@ -87,7 +89,8 @@ public final class EventLoopThread implements Executor, AutoCloseable {
             nettyLoop.run();
             Throwable cause = loop.terminationFuture().cause();
             failUnlessClosing(cause != null ? cause : ended);
-            sockets.closeAll(); // Netty may leave some open, even without an error
+            // Netty may leave sockets open, even after a normal shutdown.
+            sockets.closeAll();
         } catch (RuntimeException | Error e) {
             failUnlessClosing(e);
         }
@@ -105,7 +108,7 @@ public final class EventLoopThread implements Executor, AutoCloseable {
         loop.register(channel);
     }
 
-    /** Handles an exception of a channel. Those that the network causes are no failures. */
+    /** Handles an exception from a channel. Ordinary network errors are not counted as failures. */
     void channelFailed(Throwable cause) {
         if (cause instanceof IOException
                 || cause instanceof ChannelException

@@ -44,7 +44,8 @@ final class InboundConnection extends SimpleChannelInboundHandler<ByteBuf> {
     }
 
     void start() {
-        // Behind the decoder, the timeout sees only whole packets. Single bytes do not extend it.
+        // Placed after the decoder, the timeout is reset only by complete packets, so a peer cannot
+        // extend it by trickling bytes.
         ReadTimeoutHandler timeout = new ReadTimeoutHandler(timeoutNanos, TimeUnit.NANOSECONDS);
         channel.pipeline().addLast(decoder, timeout, this);
         server.unauthenticated.add(this);
@@ -161,7 +162,9 @@ final class InboundConnection extends SimpleChannelInboundHandler<ByteBuf> {
         channel.close();
     }
 
-    /** Cuts out the first frame. Its buffer grows only as bytes arrive, and counts as they do. */
+    /**
+     * Decodes the first frame of the connection. Its buffer grows only as bytes arrive, and is charged against the memory limit.
+     */
     private final class Decoder extends LengthFieldBasedFrameDecoder {
         Decoder() {
             super(Frame.HEADER_BYTES + Frame.MAX_BYTES, Integer.BYTES, Integer.BYTES);

@@ -32,7 +32,7 @@ final class TcpServer extends ChannelInboundHandlerAdapter {
     final TcpLimits limits;
     final TransportListener listener;
 
-    // Each group has its own places, so that no group can displace another one.
+    // Each kind of connection has its own limit, so that one kind cannot crowd out another.
     final ConnectionLimit unauthenticated;
     final ConnectionLimit answers;
     final ConnectionLimit lifelines;

@@ -44,7 +44,7 @@ final class UdpSocket extends SimpleChannelInboundHandler<DatagramPacket> {
 
     void open(TransportListener listener) {
         this.listener = listener;
-        // One more byte reveals larger packets.
+        // The buffer has one extra byte, so that oversized packets can be detected.
         FixedRecvByteBufAllocator buffers = new FixedRecvByteBufAllocator(MAX_BYTES + 1);
         channel.config().setRecvByteBufAllocator(buffers.maxMessagesPerRead(MAX_READS));
         channel.pipeline().addLast(this);

@@ -103,7 +103,9 @@ public final class GossipActuatorAutoConfiguration {
                     registration, endpoint, groups, properties.registration().healthGroup());
         }
 
-        /** Has the name of Spring Boot's bean, which then backs off. */
+        /**
+         * Replaces Spring Boot's readiness indicator, which backs off because this bean has the same name.
+         */
         @Bean
         @ConditionalOnMissingBean(name = "readinessStateHealthIndicator")
         @Conditional(OnReadySeedsCondition.class)

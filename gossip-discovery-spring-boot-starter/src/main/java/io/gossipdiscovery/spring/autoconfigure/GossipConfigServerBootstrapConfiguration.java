@@ -22,7 +22,9 @@ import java.util.List;
 @ConditionalOnGossipDiscoveryEnabled
 final class GossipConfigServerBootstrapConfiguration {
 
-    /** Another registry offers its lookup as a function or as a discovery client. */
+    /**
+     * Creates the Config Server lookup. It also consults another registry if that provides a lookup function or a discovery client.
+     */
     @Bean
     @Primary
     ConfigServerLookup gossipConfigServerLookup(

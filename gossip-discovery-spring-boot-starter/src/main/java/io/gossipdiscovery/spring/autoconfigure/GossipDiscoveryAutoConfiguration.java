@@ -195,7 +195,9 @@ public final class GossipDiscoveryAutoConfiguration {
         return new StatusFileCheck(registration, properties.registration().statusFile());
     }
 
-    /** Exists only in a child context, because the context with the node has the bean above. */
+    /**
+     * Drains the instances of a child context at shutdown. The context that owns the node uses the bean above instead.
+     */
     @Bean
     @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
     @ConditionalOnGossipRegistration

@@ -82,7 +82,7 @@ public class GossipDiscoveryClient implements DiscoveryClient {
                 instances.of(serviceId, listing.route(node.awaitCatalog(serviceId), serviceId)));
     }
 
-    /** Returns the sorted names of the services that have live, lost or remote instances. */
+    /** Returns the sorted names of the services that have live, dead or remote instances. */
     @Override
     public List<String> getServices() {
         return new LazyCopyList<>(node.awaitCatalog().services());

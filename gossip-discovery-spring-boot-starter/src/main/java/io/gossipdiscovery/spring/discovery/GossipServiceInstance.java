@@ -148,7 +148,9 @@ public final class GossipServiceInstance implements ServiceInstance {
         return instance.key() + " at " + uri;
     }
 
-    /** Metadata cannot take TLS away from an instance that has it. */
+    /**
+     * Returns the URI scheme, ensuring that metadata cannot downgrade a secure instance to plain text.
+     */
     private static String scheme(String announced, boolean isSecure) {
         boolean isPlain = announced.equalsIgnoreCase("http") || announced.equalsIgnoreCase("ws");
         return isSecure && isPlain ? announced.toLowerCase(Locale.ROOT) + "s" : announced;

@@ -219,7 +219,7 @@ public final class NodeClient {
     /** Sends a request with one key after the other, until the node accepts one. */
     private Answer ask(Address node, Message request) throws IOException {
         for (EncryptionKey key : keys.keys()) {
-            // Everybody can forge a refusal, so it must not switch the encryption off.
+            // Anyone can forge a key rejection, so never fall back to plain text because of one.
             if (key != EncryptionKey.PLAIN || key == keys.first()) {
                 try {
                     return ask(node, request, key);
@@ -340,7 +340,9 @@ public final class NodeClient {
                 .toList();
     }
 
-    /** Each node counts flaps and checks lost instances for itself, so a reader knows neither. */
+    /**
+     * Creates a member from a node's answer. Flapping and the checks of dead instances are local to each node, so a read-only client has no information about them.
+     */
     private static Member member(Rumor.StatusRumor rumor, @Nullable NodeMetadata metadata) {
         return new Member(
                 rumor.about(),

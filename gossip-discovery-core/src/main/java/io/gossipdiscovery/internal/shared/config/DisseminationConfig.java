@@ -61,7 +61,7 @@ public record DisseminationConfig(
 
     /**
      * Sets how many copies of a rumor each node sends in addition to ⌈ln n⌉, in a cluster of n
-     * nodes. It counts once for a suspicion or refutation, and twice for other rumors. 1 to 20.
+     * nodes. The value is doubled for rumors other than suspicions and refutations. 1 to 20.
      * Default 3.
      */
     public DisseminationConfig withExtraCopies(int extraCopies) {

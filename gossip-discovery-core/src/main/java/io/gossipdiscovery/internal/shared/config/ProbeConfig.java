@@ -74,7 +74,9 @@ public record ProbeConfig(
         return new ProbeConfig(interval, timeout, attempts, helpers, healthCeiling, lifelines);
     }
 
-    /** Checks the settings that depend on each other. Until then, they may change in any order. */
+    /**
+     * Validates the settings that depend on each other. This is a separate step, so that they can be set in any order.
+     */
     void checkTogether() {
         if (timeout.multipliedBy(attempts).compareTo(interval) > 0) {
             throw new IllegalArgumentException(

@@ -60,8 +60,7 @@ public record SyncConfig(
     }
 
     /**
-     * Sets how long dead members are remembered. For as long again, any node at the address of a
-     * dead member is taken for a part of this cluster. After that, only the same process is. 10 s
+     * Sets how long dead members are remembered. For a second period of this length, any node at a dead member's address is assumed to belong to this cluster. After that, only the same process is recognized. 10 s
      * to 7 days. Default 1 h.
      */
     public SyncConfig withForgetAfter(Duration forgetAfter) {

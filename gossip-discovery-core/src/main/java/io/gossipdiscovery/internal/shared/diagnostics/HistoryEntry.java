@@ -39,7 +39,7 @@ public record HistoryEntry(
         RESTARTED,
         /** The member left the cluster gracefully. */
         LEFT,
-        /** The member does not reply, so callers avoid it. */
+        /** The member does not reply and has become suspect. */
         SUSPECTED,
         /** The member was declared dead. */
         DIED,
@@ -47,13 +47,13 @@ public record HistoryEntry(
         RECOVERED,
         /** A member that was declared dead is alive. */
         RETURNED,
-        /** The member failed and recovered too often, so callers avoid it. */
+        /** The member has failed and recovered too often, so it counts as flapping. */
         FLAPPING,
         /**
          * The instance that the member registered first became DOWN, OUT_OF_SERVICE or UP again.
          */
         STATUS,
-        /** This application stopped calling an instance, because a call failed. */
+        /** This application ejected an instance, because it could not connect to it. */
         EJECTED,
         /**
          * This application began to send an instance fewer calls, because it fails or is slow.

@@ -62,7 +62,9 @@ public final class ProblemTracker {
         Problem latest;
         boolean isListed;
 
-        /** Rises while the problem is found and falls while it is not, up to the settle time. */
+        /**
+         * Debounces the problem. This time increases up to the settle time while the problem is present, and decreases while it is absent.
+         */
         long weightNanos;
 
         Tracked(Problem first) {
@@ -155,7 +157,8 @@ public final class ProblemTracker {
     }
 
     private Problem failingCalls(Catalog catalog, String service) {
-        String name = TextSanitizer.of(service); // a gateway may take the name from a request
+        // Sanitize the name, because a gateway may have taken it from an untrusted request.
+        String name = TextSanitizer.of(service);
         return new Problem(
                 ProblemKind.CALLS_FAIL,
                 name,
@@ -166,7 +169,9 @@ public final class ProblemTracker {
                         : "They end with a server error, a timeout or a failed connection.");
     }
 
-    /** A name with a site is left out, because the problem of that site covers all its services. */
+    /**
+     * Returns whether a service has only last-resort instances. Names with a site suffix are excluded, because the problem reported for that site already covers them.
+     */
     private boolean hasOnlyLastResorts(Catalog catalog, String service) {
         List<CatalogEntry> called = router.route(catalog, service).entries();
         return !called.isEmpty()

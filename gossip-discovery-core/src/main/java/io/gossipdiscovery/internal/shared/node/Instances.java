@@ -26,7 +26,9 @@ public final class Instances {
      */
     public static final int MAX_HELD_BYTES = Limits.FULL_HELD_BYTES;
 
-    /** The metadata entry in which a bridge keeps what else it knows about a Eureka client. */
+    /**
+     * The metadata key under which a bridge stores the Eureka-specific fields of a client's registration.
+     */
     public static final String EUREKA_METADATA = "_eureka";
 
     private Instances() {}

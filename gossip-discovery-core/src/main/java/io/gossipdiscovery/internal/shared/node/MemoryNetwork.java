@@ -41,7 +41,9 @@ public final class MemoryNetwork implements NodeStarter {
         return RunningNode.start(config, seeds, new InMemory());
     }
 
-    /** Carries only gossip, so the port of an instance counts as open while its node runs. */
+    /**
+     * The network as a node sees it. Application ports are not simulated, so a port check succeeds as long as the instance's node is running.
+     */
     private final class InMemory implements Network {
         @Override
         public Transport bind(EventLoopThread loop, InetAddress ip, int port) throws IOException {

@@ -40,7 +40,8 @@ public record MonitoredInstance(
      * no I/O.
      */
     public static List<MonitoredInstance> list(GossipDiscovery node, Instant now) {
-        // A member may come back or crash while the members are read. Two reads miss neither.
+        // Read the ended instances both before and after the members, so that a member that returns
+        // or crashes in between is not missed.
         List<EndedInstance> ended = new ArrayList<>(NodeAccess.inspect(node).endedInstances());
         List<Member> members = node.members();
         Catalog catalog = node.catalog();
@@ -48,7 +49,7 @@ public record MonitoredInstance(
         return list(members, catalog, ended, now);
     }
 
-    /** Takes the ended instances with the oldest first. */
+    /** Builds the list from the given state. The ended instances must be sorted oldest first. */
     static List<MonitoredInstance> list(
             List<Member> members, Catalog catalog, List<EndedInstance> ended, Instant now) {
         List<MonitoredInstance> all = running(members, catalog);
@@ -121,7 +122,9 @@ public record MonitoredInstance(
         return nodeStatus == MemberStatus.ALIVE ? instance.status().name() : nodeStatus.name();
     }
 
-    /** Applications in one servlet container differ only in their paths. */
+    /**
+     * Returns the address of an instance including its path, because applications in one servlet container share a host and port.
+     */
     private static String address(Instance instance) {
         String path = instance.metadata().get(PrometheusTargets.PATH);
         return instance.host() + " " + instance.port() + " " + path;

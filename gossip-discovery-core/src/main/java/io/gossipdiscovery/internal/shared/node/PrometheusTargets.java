@@ -22,10 +22,14 @@ public final class PrometheusTargets {
     static final String PATH = "management.context-path";
     private static final String SCHEME = "management.scheme";
 
-    /** Prometheus drops these labels after relabeling, so a change starts no new time series. */
+    /**
+     * The prefix of meta labels. Prometheus drops them after relabeling, so changing their values does not start a new time series.
+     */
     private static final String META = "__meta_gossip_";
 
-    /** One label with such a character makes Prometheus reject the whole list. */
+    /**
+     * Matches characters that are illegal in a label name. A single one makes Prometheus reject the whole target list.
+     */
     private static final Pattern NOT_IN_LABEL_NAME = Pattern.compile("[^a-zA-Z0-9_]");
 
     private PrometheusTargets() {}
@@ -71,7 +75,9 @@ public final class PrometheusTargets {
         Map<String, String> metadata = instance.metadata();
         Map<String, String> labels = new TreeMap<>();
         String scheme = metadata.getOrDefault(SCHEME, instance.secure() ? "https" : "http");
-        if (scheme.equalsIgnoreCase("https")) { // an instance must not take TLS away from the job
+        // Only set the scheme for HTTPS, so that an instance cannot downgrade a scrape job that
+        // uses TLS.
+        if (scheme.equalsIgnoreCase("https")) {
             labels.put("__scheme__", "https");
         }
         String path = metadata.get(PATH);

@@ -47,11 +47,13 @@ final class EventReceiver {
     private final Map<NodeId, Feed> feeds = new LruMap<>(MAX_PUBLISHERS);
 
     /**
-     * The highest last event number that others have claimed for a publisher that is still live.
+     * For each publisher that this node still considers live, the highest final event number that other members have reported.
      */
     private final Map<NodeId, Long> waitingClaims = new LruMap<>(MAX_PUBLISHERS);
 
-    /** The highest last event number that was announced for a publisher, until it returns. */
+    /**
+     * For each publisher that has died or left, the highest final event number that was announced. The entry is removed if the publisher returns.
+     */
     private final Map<NodeId, Long> announcedEnds = new LruMap<>(MAX_PUBLISHERS);
 
     EventReceiver(
@@ -215,8 +217,7 @@ final class EventReceiver {
     }
 
     /**
-     * Returns the age of this process, including the time in which its machine may have slept. An
-     * age that is too high only brings older events. One that is too low would hide a loss.
+     * Returns the age of this process, including the time in which its machine may have slept. Overestimating the age only causes older events to be delivered, whereas underestimating it would hide lost events.
      */
     private long uptimeMillis() {
         return ageMillis(0) + context.timers().sleptMillis();

@@ -114,8 +114,7 @@ public final class QuestionExchange {
     }
 
     /**
-     * Ends the questions that only wait for members that have ended. Ends all open questions if
-     * this node leaves, or takes a new id under which they would run again.
+     * Ends the questions whose remaining recipients have all stopped. If this node leaves or takes a new id, all open questions end, because recipients would treat a retry under the new id as a new question.
      */
     void memberChanged(MemberChange change) {
         if (change.isArrivalOrDeparture()) {

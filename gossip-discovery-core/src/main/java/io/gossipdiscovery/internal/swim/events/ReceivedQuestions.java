@@ -20,7 +20,9 @@ final class ReceivedQuestions {
     /** Maximum memory for questions and answers. Above it, the oldest questions are forgotten. */
     static final long MAX_BYTES = 16L << 20;
 
-    /** Bytes that a question counts without its answer. This allows about 16,000 questions. */
+    /**
+     * The number of bytes charged against the memory limit for a question, excluding its answer. This allows about 16,000 questions.
+     */
     static final int QUESTION_BYTES = 1024;
 
     private record Key(NodeId asker, long sequence) {}
@@ -28,7 +30,9 @@ final class ReceivedQuestions {
     /** The answer to each question, oldest first. Null until the application has answered. */
     private final Map<Key, Message.@Nullable Answer> answers = new LinkedHashMap<>();
 
-    /** The highest forgotten sequence number of each asker. */
+    /**
+     * For each asking node, the highest sequence number of a question that was evicted from memory.
+     */
     private final Map<NodeId, Long> forgotten = new LruMap<>(MemberList.CAPACITY);
 
     private long bytes;

@@ -141,7 +141,8 @@ public final class FailureDetector {
                 verifyRefusal(suspect, suspicion);
             }
         } else if (suspicion.reporterCount() == 1) {
-            // A refutation needs a round trip.
+            // Give the suspect one round trip to refute the suspicion before it is marked as
+            // unresponsive.
             long timeoutNanos = context.config().probe().timeout().toNanos();
             context.timers()
                     .schedule(

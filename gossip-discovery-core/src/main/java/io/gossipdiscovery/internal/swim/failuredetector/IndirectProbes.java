@@ -56,7 +56,9 @@ final class IndirectProbes {
         sender.send(TransportKind.UDP, asked.target(), ping);
     }
 
-    /** Returns how long a requester may wait, if its timeouts are stretched to their limit. */
+    /**
+     * Returns the longest time that the requester of an indirect probe may wait, assuming that its timeouts are extended to the maximum.
+     */
     private long longestProbeNanos() {
         ProbeConfig config = context.config().probe();
         int stretch = Math.max(config.healthCeiling(), RoundTrips.MAX_TIMEOUTS);

@@ -56,7 +56,7 @@ final class TcpCheck {
     }
 
     /**
-     * Judges the last check and starts the next one, if it is time. Called in each probe period.
+     * Evaluates the previous check and starts the next one if it is due. Called once per probe interval.
      */
     void advance() {
         if (context.now() - startedNanos < INTERVAL_NANOS) {
@@ -82,7 +82,7 @@ final class TcpCheck {
     }
 
     /**
-     * If the member is silent by UDP too, it is frozen or cut off, which says nothing about TCP.
+     * Counts a failed TCP check, unless the UDP ping was unanswered too. In that case the member is frozen or cut off, which says nothing about TCP.
      */
     private void countFailure(MemberState member) {
         if (member.contact().traffic(TransportKind.UDP).receivedNanos >= startedNanos
@@ -111,7 +111,9 @@ final class TcpCheck {
         return null;
     }
 
-    /** Takes an answer that has arrived by TCP. A late answer to an earlier check counts too. */
+    /**
+     * Handles a reply that arrived by TCP. A late reply to an earlier check also counts as a success.
+     */
     void handleAck(long ackSequence) {
         if (target != null && ackSequence == sequence) {
             end();

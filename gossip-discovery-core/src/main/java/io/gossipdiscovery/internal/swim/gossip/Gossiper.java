@@ -91,7 +91,8 @@ public final class Gossiper {
         sender.queue().add(news);
         if (config.mode() != DisseminationMode.PULL) {
             startRoundWithin(config.eagerDelay().toNanos());
-            // Only metadata itself is large enough to wait for the limit. Its version is not.
+            // The rate limit applies only to rumors that carry metadata. A rumor with just a
+            // version number is too small to matter.
             boolean isWithinLimit = RumorCodec.metadataBytes(news) == 0 || sender.waitNanos() == 0;
             if (hasJoined && isWithinLimit && (isSelf || isOwnRefusalReport(news))) {
                 announce(news);
@@ -207,7 +208,8 @@ public final class Gossiper {
             return;
         }
         isUrgent = false;
-        startRoundWithin(config.interval().toNanos()); // before sending, which may throw
+        // Schedule the next round first, because sending may throw.
+        startRoundWithin(config.interval().toNanos());
         boolean isPullOnly = config.mode() == DisseminationMode.PULL;
         boolean mustPull = config.mode() != DisseminationMode.PUSH;
         for (MemberState member : members.sample(isPullOnly ? 1 : config.fanOut(), any -> true)) {

@@ -248,7 +248,8 @@ public final class PacketSender {
         List<byte[]> padding = Collections.nCopies(PADDING_BYTES / status.length, status);
         Address earlier = largeTcpRecipient;
         sendRumors(TransportKind.TCP, to, ping(to, sequence), padding, 1);
-        largeTcpRecipient = earlier; // a check must not cause the next one
+        // Do not record this ping as a large packet, or each TCP check would trigger another one.
+        largeTcpRecipient = earlier;
     }
 
     /** Returns where the latest large TCP packet went since the last call, or null if none did. */

@@ -10,17 +10,20 @@ import io.gossipdiscovery.model.NodeId;
 import java.util.Map;
 
 /**
- * Chooses the wire version for each peer: the highest that both nodes speak. What it knows belongs
- * to a process and not to an address, so it is never out of date after an upgrade or a rollback.
+ * Chooses the wire version for each peer: the highest that both nodes speak. The supported versions are stored by node id rather than by address, so they are never out of date after an upgrade or a rollback.
  */
 final class PeerVersions {
-    /** Maximum number of senders to remember. For older ones, their metadata decides. */
+    /**
+     * Maximum number of senders whose wire versions are cached. For other peers, the versions are taken from their metadata.
+     */
     private static final int MAX_SENDERS = 256;
 
     private final WireVersions own;
     private final MemberList members;
 
-    /** What the latest senders have stated. A seed or a new member has no metadata here yet. */
+    /**
+     * The wire versions from the headers of recent packets. They are needed for seeds and new members whose metadata has not arrived yet.
+     */
     private final Map<NodeId, WireVersions> senders = new LruMap<>(MAX_SENDERS);
 
     PeerVersions(WireVersions own, MemberList members) {
@@ -34,7 +37,9 @@ final class PeerVersions {
         }
     }
 
-    /** Returns this node's lowest version if it knows none that both speak. */
+    /**
+     * Returns the wire version to use for a peer, or this node's lowest version if no common one is known.
+     */
     int versionFor(NodeId peer) {
         WireVersions spoken = senders.get(peer);
         MemberState member = members.get(peer.address());

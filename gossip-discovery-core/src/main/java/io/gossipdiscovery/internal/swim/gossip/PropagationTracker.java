@@ -132,7 +132,9 @@ public final class PropagationTracker {
         }
     }
 
-    /** If the view hash of the member equals this node's, it has the latest version. */
+    /**
+     * Records which version of this node's metadata a member has. If its view hash equals this node's, it must have the latest version.
+     */
     private void heldVersionReceived(NodeId member, long version, long viewHash) {
         boolean isEqualView = viewHash == members.viewHash();
         versionReceived(member, isEqualView ? members.self().metadataVersion() : version);

@@ -28,7 +28,9 @@ public final class RoundTrips {
     /** Maximum number of unanswered pings that are remembered. The oldest is dropped first. */
     private static final int MAX_PENDING = 256;
 
-    /** Number of members, the last that have answered, from which other members are estimated. */
+    /**
+     * The number of recently measured members whose round-trip times serve as an estimate for the others.
+     */
     private static final int RECENT_MEMBERS = 8;
 
     /** This many of the slowest recent members do not count for the estimate. */
@@ -98,7 +100,9 @@ public final class RoundTrips {
                 : timeoutFor(Math.max(nanos, commonDelayNanos()), minNanos);
     }
 
-    /** Returns how long to wait for a reply of a member that is like the recent ones. */
+    /**
+     * Returns the reply timeout for a typical member, based on the recently measured round-trip times.
+     */
     public long typicalTimeoutNanos(long minNanos) {
         long[] sorted = recent.stream().mapToLong(Sample::nanos).sorted().toArray();
         int ignored = Math.min(IGNORED_SLOWEST, sorted.length / 2);

@@ -29,13 +29,17 @@ final class FlapDetector {
         if (rumor.status() == MemberStatus.LEFT) {
             clearFlapHistory(member);
         } else if (rumor.status() == MemberStatus.DEAD) {
-            cancelFlapExpiry(member); // only the time in which it runs shows that it is stable
+            // Stop the expiry timer, because only uptime counts as evidence that the member is
+            // stable.
+            cancelFlapExpiry(member);
         } else if (isComeback(member, rumor)) {
             recordReturn(member);
         }
     }
 
-    /** Ends the flap history of an address at which only other services run now. */
+    /**
+     * Clears the flap history if the process at this address now runs entirely different services.
+     */
     void afterMetadataChange(MemberState member) {
         FlapHistory history = member.flapHistory;
         if (history != null) {
@@ -65,7 +69,9 @@ final class FlapDetector {
         int returns = before == null ? 1 : before.returns() + 1;
         List<String> services = servicesOf(member);
         if (services.isEmpty() && before != null) {
-            services = before.services(); // this time, it failed before it registered anything
+            // The member failed before it registered any service, so keep the services from its
+            // previous failure.
+            services = before.services();
         }
         cancelFlapExpiry(member);
         Timers.Timer end =
@@ -99,7 +105,9 @@ final class FlapDetector {
         }
     }
 
-    /** There, a developer restarts applications on purpose, and each end is noticed at once. */
+    /**
+     * Returns whether a member runs on this machine. Such members never count as flapping, because developers restart local applications on purpose and each stop is detected immediately.
+     */
     private boolean isOnThisMachine(Address address) {
         Address self = members.self().address();
         return address.isLoopback() || address.withPort(self.port()).equals(self);

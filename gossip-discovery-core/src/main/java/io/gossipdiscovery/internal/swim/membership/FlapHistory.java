@@ -6,12 +6,11 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Counts how often a member has failed and come back. If that happens too often, callers avoid the
- * member.
+ * Counts how often a member has failed and come back. If that happens too often, the member counts as flapping.
  *
  * @param returns number of times it came back from DEAD or from a pause, or restarted without a
  *     graceful leave
- * @param limit load balancers avoid the member once {@code returns} reaches this number
+ * @param limit the member is flapping once {@code returns} reaches this number
  * @param services the services that the member ran when it last failed
  * @param end timer that clears the count; each return restarts it
  */

@@ -46,7 +46,7 @@ public record InstanceHostValidator(Address owner, Address here) {
     private static final List<Address> SPECIAL =
             List.of(Address.of("255.255.255.255", 1), Address.of("fd00:ec2::254", 1));
 
-    /** Returns the rule for the instances that a node announces itself. */
+    /** Returns the validator for the instances that a node announces itself. */
     public static InstanceHostValidator at(Address node) {
         return new InstanceHostValidator(node, node);
     }
@@ -86,8 +86,7 @@ public record InstanceHostValidator(Address owner, Address here) {
     }
 
     /**
-     * Some clients accept host names that {@link java.net.URI} does not, such as those of
-     * containers.
+     * Validates a host name directly, because some clients accept names that {@link java.net.URI} rejects, such as those of containers.
      */
     private boolean allowsName(String name) {
         return CONTAINER_ID.matcher(name).matches() || allows(name.replace('_', 'x'));
@@ -106,7 +105,8 @@ public record InstanceHostValidator(Address owner, Address here) {
         if (!UrlParts.isHost(host)) {
             return false;
         }
-        // An equal IP address would prove nothing, because the owner can advertise any.
+        // Only loopback addresses prove that both nodes share a machine, because the owner can
+        // advertise any other IP address.
         boolean isSameMachine = here.isLoopback() && owner.isLoopback();
         Address ip;
         try {
@@ -118,7 +118,9 @@ public record InstanceHostValidator(Address owner, Address here) {
             return false;
         }
         if (ip.inet().isLinkLocalAddress()) {
-            return here.inet().isLinkLocalAddress() && ip.equals(owner); // a cluster on one link
+            // A link-local host is allowed only if the cluster itself uses link-local addresses and
+            // the host is the owner's.
+            return here.inet().isLinkLocalAddress() && ip.equals(owner);
         }
         // 0.0.0.0/8 means "this network". ::/96 contains :: and an obsolete form of IPv4 addresses.
         boolean isZero = ip.isV4() ? ip.ip()[0] == 0 : ip.high() == 0 && ip.low() >>> 32 == 0;

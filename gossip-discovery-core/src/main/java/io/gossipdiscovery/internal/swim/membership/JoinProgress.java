@@ -42,8 +42,7 @@ public final class JoinProgress {
     private static final int MAX_CATCH_UP_PINGS = 80;
 
     /**
-     * Number of such pings after the views have matched. They find nodes that joined a moment
-     * later.
+     * The number of catch-up pings that are still sent after the views have matched, to find nodes that joined slightly later.
      */
     private static final int LAST_CATCH_UP_PINGS = 8;
 
@@ -84,8 +83,7 @@ public final class JoinProgress {
     }
 
     /**
-     * Returns whether this node knows what a peer knows. In a cluster that changes all the time,
-     * views may not match for long, so a completed sync is enough after the first seconds.
+     * Returns whether this node has received a peer's member list. In a constantly changing cluster, the view hashes may not match for a long time, so after the first few seconds a completed sync is enough.
      */
     public boolean hasViewOfPeer() {
         return hasMatchedAPeer || hasSynced && context.now() >= MAX_JOIN_NANOS;

@@ -153,7 +153,8 @@ public final class LocalMember {
         int allowedDebt = isUrgent ? URGENT_CHANGE_BURST - CHANGE_BURST : 0;
         long waitNanos = changeLimit.waitNanos(1 - allowedDebt);
         if (!hasSameRecords) {
-            // Held instances are many processes. The removal of some must not hold back the others.
+            // Cap the delay. Held instances are independent processes, so frequent removals of some
+            // must not delay the updates of others.
             waitNanos = Math.min(waitNanos, Math.max(0, sentNanos + CHANGE_NANOS - context.now()));
         }
         pending = new NodeMetadata(1, metadata().labels(), instances, held, links, problems);
@@ -190,8 +191,7 @@ public final class LocalMember {
     }
 
     /**
-     * Refutes a rumor that this node is SUSPECT, DEAD or LEFT, unless nobody can reach it. After an
-     * {@link RejoinHandler}, the refutation waits until this node has caught up.
+     * Refutes a rumor that this node is SUSPECT, DEAD or LEFT, unless nobody can reach it. If this node has been {@linkplain RejoinHandler out of contact}, the refutation waits until this node has caught up.
      */
     public void merge(Rumor.StatusRumor rumor) {
         if (rumor.about().generation() > self.id.generation()) {
@@ -207,8 +207,8 @@ public final class LocalMember {
         if (mustRefute && waiting == null && !reachability.mayRefute()) {
             return;
         }
-        // A death counts even if a refutation has overtaken it, because events were not sent
-        // meanwhile.
+        // Handle a death rumor even if it is already refuted, because peers sent no events while
+        // they considered this node dead.
         if (rumor instanceof Rumor.Dead
                 && (mustRefute ? waiting == null : rumor.incarnation() > deadIncarnation)) {
             members.absence().ended();
@@ -242,7 +242,9 @@ public final class LocalMember {
         }
     }
 
-    /** Handles a version of any member's metadata. Replaces a forged version of this node's. */
+    /**
+     * Handles a rumor that carries only a metadata version. If it is a forged version of this node's metadata, the node publishes a newer one.
+     */
     public void merge(Rumor.MetadataVersion rumor) {
         if (rumor.version() > self.metadataVersion() && rumor.version() <= WireFormat.MAX_COUNTER) {
             replaceForged(rumor.about(), rumor.version());

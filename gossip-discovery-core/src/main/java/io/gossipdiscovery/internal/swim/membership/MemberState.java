@@ -41,7 +41,7 @@ public final class MemberState {
 
     /**
      * Counts how often the member recently restarted or came back from DEAD or a pause, so that
-     * callers can avoid an unstable member. Null if none of this happened, or if counting is turned
+     * an unstable member can be marked as flapping. Null if none of this happened, or if counting is turned
      * off.
      */
     @Nullable FlapHistory flapHistory;
@@ -69,7 +69,9 @@ public final class MemberState {
     /** The latest changes of the metadata. Null unless the member holds instances for others. */
     private @Nullable MetadataLog log;
 
-    /** Whether a delta did not fit the metadata that this node has. */
+    /**
+     * Whether the full metadata must be fetched, because a delta could not be applied to the local copy.
+     */
     private boolean needsWholeMetadata;
 
     /**
@@ -211,7 +213,9 @@ public final class MemberState {
                 : metadata.version();
     }
 
-    /** Returns the metadata after a delta, or null if that is no news or does not fit. */
+    /**
+     * Applies a delta and returns the resulting metadata, or null if the delta is outdated or does not match the local copy.
+     */
     Rumor.@Nullable Metadata apply(Rumor.MetadataDelta delta) {
         if (deltaBase() < Math.max(1, delta.base()) || delta.version() <= metadataVersion()) {
             return null;

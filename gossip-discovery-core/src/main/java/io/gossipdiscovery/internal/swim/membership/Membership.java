@@ -215,7 +215,9 @@ public final class Membership {
         replace(member, dead, true);
     }
 
-    /** Marks a suspect so that service calls avoid it, unless the suspicion has ended. */
+    /**
+     * Marks a suspect as unresponsive, so that callers prefer other instances. Does nothing if the suspicion has already ended.
+     */
     public void markUnresponsive(MemberState suspect, Suspicion suspicion) {
         if (suspect.suspicion == suspicion && !suspicion.isCredible) {
             members.update(suspect, null, false, () -> suspicion.isCredible = true);

@@ -17,7 +17,9 @@ import java.util.TreeSet;
  * delta instead of all held instances and links.
  */
 final class MetadataLog {
-    /** Maximum number of steps. A node that is further behind gets the whole metadata. */
+    /**
+     * Maximum number of metadata changes in the log. A node that is further behind gets the full metadata.
+     */
     static final int MAX_STEPS = 64;
 
     /** Maximum number of keys in all steps. At the limit, the oldest step is forgotten. */
@@ -26,7 +28,7 @@ final class MetadataLog {
     /** The changes from a version to the next one that this node has seen. */
     private record Step(long base, boolean isHeadChanged, Set<RecordKey> keys) {}
 
-    /** The latest step first. */
+    /** The logged changes, newest first. */
     private final Deque<Step> steps = new ArrayDeque<>();
 
     /** The last result of {@link #deltaFrom}, because many members ask for the same. */

@@ -39,7 +39,9 @@ public final class ReceivedMetadata {
         return read(rumor, null, here, dropped);
     }
 
-    /** Does not decode and check again the held instances that {@code known} has already. */
+    /**
+     * Decodes and validates metadata, reusing the unchanged held instances of {@code known} instead of decoding them again.
+     */
     static @Nullable NodeMetadata read(
             Rumor.Metadata rumor,
             @Nullable MemberState known,

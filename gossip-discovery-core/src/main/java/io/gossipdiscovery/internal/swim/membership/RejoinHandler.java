@@ -25,7 +25,9 @@ import java.util.Set;
  * be declared dead, or got no replies from at least half of the cluster.
  */
 public final class RejoinHandler {
-    /** Minimum time between two reports. Further reasons in that time lead to one later report. */
+    /**
+     * Minimum time between two notifications about lost events. Further ones within this time are merged into a single later notification.
+     */
     private static final long REPORT_INTERVAL_NANOS = 1_000_000_000L;
 
     /**
@@ -40,10 +42,14 @@ public final class RejoinHandler {
     /** The members that are suspect or dead only because they do not reply. */
     private final Set<Address> silent = new LinkedHashSet<>();
 
-    /** Whether this node was in a minority when it forgot a silent member. */
+    /**
+     * Whether this node removed an unresponsive member from its list while it was on the minority side of a partition.
+     */
     private boolean hasForgottenMajority;
 
-    /** Is set while this node catches up. */
+    /**
+     * Limits how long this node waits for a sync after it was out of contact. The timer is set only during that wait.
+     */
     private final Timer catchUpTimeout = new Timer();
 
     private @Nullable Runnable refutation;
@@ -78,8 +84,8 @@ public final class RejoinHandler {
             ended();
         }
         if (refutation != null) {
-            // A process that gets only moments of CPU time must not be declared dead while it
-            // waits.
+            // Stop waiting for the sync. A process that is starved of CPU could otherwise be
+            // declared dead before it sends its refutation.
             caughtUp();
         }
     }
@@ -93,7 +99,9 @@ public final class RejoinHandler {
         }
     }
 
-    /** Returns true once for each refutation that waits. The caller must then start a sync. */
+    /**
+     * Returns whether the caller must start a sync because a refutation is waiting for one. The result is true only once per refutation.
+     */
     public boolean takeSyncRequest() {
         boolean isNew = refutation != null && !isSyncRequested;
         isSyncRequested |= isNew;
@@ -143,7 +151,9 @@ public final class RejoinHandler {
      */
     private boolean isInMinority(MemberState changed) {
         if (silent.isEmpty() || 2 * silent.size() + 1 < members.clusterSize()) {
-            return false; // checked first, so that a healthy cluster does not count its members
+            // Do this cheap test first, so that a healthy cluster never has to iterate over its
+            // members.
+            return false;
         }
         return silent.size()
                 > members.live().stream()

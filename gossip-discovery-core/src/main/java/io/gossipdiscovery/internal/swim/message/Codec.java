@@ -36,7 +36,9 @@ import java.util.zip.CRC32C;
  * java.nio.BufferOverflowException} if the buffer is too small.
  */
 final class Codec {
-    /** The argument to pass when reading a node id or an address. */
+    /**
+     * A placeholder argument for reading a node id or an address, since arguments are ignored when reading.
+     */
     static final NodeId ANY_NODE = new NodeId(Address.v4(1, 1), 1);
 
     /** Size of the buffer that {@link #toBytes} tries first. Most values fit it. */
@@ -131,7 +133,9 @@ final class Codec {
         return value;
     }
 
-    /** One byte, of which only the lowest bit counts. A later release can use the others. */
+    /**
+     * Reads or writes a boolean as one byte. Only the lowest bit is used, and the others are reserved for later releases.
+     */
     boolean flag(boolean value) {
         return (int8(value ? 1 : 0) & 1) != 0;
     }
@@ -140,7 +144,7 @@ final class Codec {
         return int16(value) & 0xffff;
     }
 
-    /** A number that is not negative, in one to nine bytes with seven bits each. */
+    /** Reads or writes a non-negative number as one to nine bytes with seven bits each. */
     long varint(long value) {
         if (!isReading) {
             writeVarint(buffer, value);
@@ -172,18 +176,20 @@ final class Codec {
         return copy;
     }
 
-    /** A varint that fits an {@code int}. */
+    /** Reads or writes a varint that fits into an {@code int}. */
     int count(int value) {
         return (int) varint(value, Integer.MAX_VALUE);
     }
 
-    /** The number of an event. At most {@link WireFormat#MAX_COUNTER}, to prevent overflow. */
+    /**
+     * Reads or writes an event number, which is limited to {@link WireFormat#MAX_COUNTER} to prevent overflow.
+     */
     long counter(long value) {
         return varint(value, WireFormat.MAX_COUNTER);
     }
 
     /**
-     * The ordinal of a constant, in one byte.
+     * Reads or writes an enum constant as its one-byte ordinal.
      *
      * @param unknown what to read in place of a constant that a later release has added
      */
@@ -193,7 +199,7 @@ final class Codec {
         return 0 <= number && number < all.length ? all[number] : unknown;
     }
 
-    /** Bytes without their length. */
+    /** Reads or writes a byte array of known length, without a length prefix. */
     private byte[] array(byte[] value, int length) {
         if (!isReading) {
             buffer.put(value);
@@ -205,12 +211,12 @@ final class Codec {
         return read;
     }
 
-    /** A length and that many bytes. */
+    /** Reads or writes a byte array with a length prefix. */
     byte[] bytes(byte[] value, int maxBytes) {
         return array(value, (int) varint(value.length, maxBytes));
     }
 
-    /** The length plus 1, and the bytes. A single 0 stands for null. */
+    /** Reads or writes a nullable byte array. The prefix is the length plus 1, or 0 for null. */
     byte @Nullable [] payload(byte @Nullable [] value) {
         byte[] payload = value == null ? new byte[0] : value;
         long sizePlusOne = varint(value == null ? 0 : value.length + 1, Limits.PAYLOAD_BYTES + 1);
@@ -233,14 +239,14 @@ final class Codec {
     }
 
     /**
-     * A text of at most {@link Limits#NAME_BYTES} bytes. It is interned, because many members use
+     * Reads or writes a string of at most {@link Limits#NAME_BYTES} bytes. It is interned, because many members use
      * the same names.
      */
     String name(String value) {
         return text(value, Limits.NAME_BYTES).intern();
     }
 
-    /** Names with values, such as the labels of a node. */
+    /** Reads or writes a map of strings, such as the labels of a node. */
     SortedMap<String, String> texts(SortedMap<String, String> value) {
         SortedMap<String, String> copy = new TreeMap<>();
         Iterator<Map.Entry<String, String>> entries = value.entrySet().iterator();
@@ -252,7 +258,7 @@ final class Codec {
     }
 
     /**
-     * A list: first its size, then its items.
+     * Reads or writes a list as its size followed by its items.
      *
      * @param value the list to write; ignored when reading
      * @param example a dummy item, passed to {@code element} when reading because no real one
@@ -262,7 +268,8 @@ final class Codec {
     <T> List<T> list(List<T> value, T example, UnaryOperator<T> element) {
         List<T> copy = new ArrayList<>();
         long count = varint(value.size());
-        for (int i = 0; i < count; i++) { // a forged count fails at the end of the packet
+        // A forged count is harmless, because reading fails at the end of the packet.
+        for (int i = 0; i < count; i++) {
             copy.add(element.apply(isReading ? example : value.get(i)));
         }
         return copy;
@@ -288,13 +295,15 @@ final class Codec {
         return new NodeId(address, int64(value.generation()));
     }
 
-    /** A flag, and the value if there is one. */
+    /**
+     * Reads or writes a nullable value as a presence flag, followed by the value if there is one.
+     */
     <T> @Nullable T optional(@Nullable T value, T example, UnaryOperator<T> field) {
         return flag(value != null) ? field.apply(value == null ? example : value) : null;
     }
 
     /**
-     * A length and a group of fields. A later release can add fields at the end of the group,
+     * Reads or writes a length-prefixed group of fields. A later release can add fields at the end of the group,
      * because reading skips them.
      */
     <T> T group(Function<Codec, T> fields) {
@@ -310,7 +319,7 @@ final class Codec {
     }
 
     /**
-     * A value of one of several kinds: the number of its kind in one byte, and a {@link #group}.
+     * Reads or writes a value of one of several kinds: the number of its kind in one byte, and a {@link #group}.
      *
      * @param kinds an example of each kind. Its position is the number of the kind, from 1
      * @return null for a kind that is not in the list, such as one of a later release

@@ -117,7 +117,7 @@ public final class MessageCodec {
         return codec.list(instances, ANY_ENDED, it -> codec.group(group -> readOrWrite(group, it)));
     }
 
-    /** The metadata of an ended instance is neither sent nor kept. */
+    /** Reads or writes an ended instance, without its metadata. */
     private static EndedInstance readOrWrite(Codec codec, EndedInstance ended) {
         Instance instance = ended.instance().withMetadata(Map.of());
         return new EndedInstance(
@@ -147,7 +147,9 @@ public final class MessageCodec {
                 readOrWrite(codec, traffic.sinceReceived()));
     }
 
-    /** The milliseconds plus 1, so that 0 can stand for null. */
+    /**
+     * Reads or writes a nullable duration. It is encoded as milliseconds plus 1, so that 0 can stand for null.
+     */
     private static @Nullable Duration readOrWrite(Codec codec, @Nullable Duration age) {
         long value = codec.varint(age == null ? 0 : age.toMillis() + 1);
         return value == 0 ? null : Duration.ofMillis(value - 1);

@@ -135,7 +135,8 @@ public final class MetadataCodec {
 
     /** Returns the bytes that a held instance adds to the metadata, at most. */
     public static int size(HeldInstance held) {
-        return record(held).length + Short.BYTES; // and its length
+        // Add the size of the record's length prefix.
+        return record(held).length + Short.BYTES;
     }
 
     private static byte[] join(ByteBuffer head, Collection<ByteBuffer> records, ByteBuffer tail) {

@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 
 /**
  * The first bytes of a packet: magic, checksum and cluster tag. Encrypted packets leave them out,
- * because the key and the authentication tag do their work.
+ * because the key and the authentication tag serve the same purpose.
  */
 public final class PacketPrefix {
     /** Size of the prefix. All bytes after it get encrypted. */

@@ -49,7 +49,9 @@ public record RecordKey(int kind, String service, String site, String id)
     RecordKey readOrWrite(Codec codec) {
         return new RecordKey(
                 codec.int8(kind),
-                codec.text(service, Limits.VALUE_BYTES), // an invalid name can grow in lower case
+                // Allow more than the usual name length, because an invalid name can become longer
+                // when it is converted to lower case.
+                codec.text(service, Limits.VALUE_BYTES),
                 codec.text(site, Limits.NAME_BYTES),
                 codec.text(id, Limits.NAME_BYTES));
     }

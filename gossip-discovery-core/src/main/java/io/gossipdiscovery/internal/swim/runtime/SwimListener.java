@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * Is told what the protocol does. All methods are optional. They run on the event loop, so they
+ * Receives notifications about protocol events. All methods are optional. They run on the event loop, so they
  * must return quickly. They must not call back into the protocol or run code of the application.
  */
 public interface SwimListener {

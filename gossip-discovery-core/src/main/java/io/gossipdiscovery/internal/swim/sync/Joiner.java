@@ -52,7 +52,7 @@ public final class Joiner {
     private boolean areSeedsKnown;
 
     /**
-     * Whether there is no other node to ask. A seed whose name has no address yet may still appear.
+     * Whether this node has no seeds other than itself. This is false while a seed's name does not resolve, because that seed may still appear.
      */
     private boolean hasNoOtherSeeds;
 
@@ -93,7 +93,8 @@ public final class Joiner {
     public void memberChanged(MemberChange change) {
         Member after = change.after();
         if (!round.isSet() && (after == null || !after.status().isLive())) {
-            rounds = Math.max(rounds, INITIAL_ROUNDS); // skips the rounds with many pings
+            // Skip the initial rounds, which ping many addresses at once.
+            rounds = Math.max(rounds, INITIAL_ROUNDS);
             startRoundIn(context.random().nextLong(pauseNanos()));
         }
     }
@@ -103,7 +104,9 @@ public final class Joiner {
         return members.join().expectsMembers(!areSeedsKnown || !seeds.isEmpty());
     }
 
-    /** Returns whether this node knows what a peer knows, or has nobody to ask. */
+    /**
+     * Returns whether this node has received a peer's member list, or has no seeds to ask for one.
+     */
     public boolean hasView() {
         return members.join().hasViewOfPeer() || hasNoOtherSeeds && members.live().isEmpty();
     }

@@ -254,7 +254,8 @@ public final class Sync {
         if (exchange != null && !membership.localMember().isLeaving()) {
             if (exchange.isAnsweredBy(packet, reply)) {
                 join.syncAnswered();
-                members.absence().viewConfirmed(); // first, so that the answer has the refutation
+                // Do this first, so that a pending refutation is included in the answer.
+                members.absence().viewConfirmed();
                 exchange.handleReply(packet, reply);
             }
             if (join.isCatchingUp()) {

@@ -138,7 +138,8 @@ final class SyncExchange {
                 }
             }
         }
-        // By UDP, large metadata is replaced by its version, which would not show a forgery.
+        // Forged metadata can only be detected from its content, but UDP carries just the version
+        // of large metadata.
         send(packet.sender(), statuses, metadata, path == Path.ANY && forged.isEmpty());
     }
 

@@ -74,7 +74,7 @@ final class ClusterDescriber {
     private final long nowNanos = System.nanoTime();
     private final Instant now = Instant.ofEpochMilli(System.currentTimeMillis());
 
-    /** Routing's answer for each instance in the catalog. */
+    /** The routing decision for each instance in the catalog. */
     private final Map<Key, Answer> answers = new HashMap<>();
 
     private final List<CatalogEntry> held = new ArrayList<>();
@@ -95,7 +95,8 @@ final class ClusterDescriber {
         this.registry = registry;
         this.routing = routing;
         members = running.members();
-        // A node records an end before it changes its members, so this order misses no service.
+        // Read the ended instances after the members. A node records an ended instance before it
+        // updates its members, so no service is missed.
         for (EndedInstance it : NodeAccess.inspect(running).endedInstances()) {
             ended.computeIfAbsent(it.instance().service(), name -> new ArrayList<>()).add(0, it);
         }
@@ -119,7 +120,9 @@ final class ClusterDescriber {
         }
     }
 
-    /** The load balancer prefers the instances of another registry to those of another site. */
+    /**
+     * Returns whether calls to the service go to another registry, whose instances the load balancer prefers to those of another site.
+     */
     private boolean isInOtherRegistry(String service) {
         Tries tried = tries.get(service);
         return tried != null && tried.found() == Found.IN_OTHER_REGISTRY;
@@ -246,7 +249,7 @@ final class ClusterDescriber {
                             .toList()
                             .forEach(instances::add);
                 });
-        // A name with a site may have got instances since its last call.
+        // A service with a site suffix may have gained instances since it was last called.
         Stream.concat(
                         tries.keySet().stream().filter(it -> catalog.all(it).isEmpty()),
                         catalog.services().stream()
@@ -422,7 +425,9 @@ final class ClusterDescriber {
         }
     }
 
-    /** Has no reason if the instance gets calls, and no ejection if it is not ejected. */
+    /**
+     * The routing decision for one instance. The reason is null if it gets calls, and the ejection is null unless it is ejected.
+     */
     private record Answer(@Nullable Reason reason, @Nullable Ejection ejection) {}
 
     private record Figures(CatalogEntry entry, CallStatistics seen) {}

@@ -64,7 +64,9 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
         updateSites();
     }
 
-    /** Each change of the catalog causes this event. */
+    /**
+     * Updates the meters on each heartbeat event, which is published whenever the catalog changes.
+     */
     @Override
     public void onApplicationEvent(HeartbeatEvent event) {
         updateSites();
@@ -234,7 +236,9 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
         return node -> node.running().map(value::applyAsDouble).orElse(0.0);
     }
 
-    /** Counts imports only for a name with a site, so that failover hides no outage. */
+    /**
+     * Counts the callable instances of a service. Instances of other sites count only if the name has a site suffix, so that a failover does not hide a local outage.
+     */
     private static long countCallable(String service, DiscoveryClient client) {
         boolean namesSite = ServiceName.parse(service).site().isPresent();
         return client.getInstances(service).stream()

@@ -30,8 +30,7 @@ public final class HealthGroupCheck extends StatusCheck {
     private static final String DEFAULT_GROUP = "readiness";
 
     /**
-     * The component that shows Spring Boot's readiness state. The check leaves it out, because that
-     * state changes only after callers know the instance. The registration follows it anyway.
+     * The name of the health component for Spring Boot's readiness state. The check skips it, because that state changes only after callers know the instance, and the registration tracks it separately.
      */
     private static final String READINESS_STATE = "readinessState";
 

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 /**
  * Joins ES modules into one script, in which each module keeps its own scope.
  *
- * <p>A browser imports modules only from URLs. The cluster page has none but its own, because it
+ * <p>A browser imports modules only from URLs. The cluster page cannot refer to any other URL, because it
  * does not know the path at which a gateway shows it.
  *
  * <p>Modules may use {@code import { a, b } from './file.js';}, {@code export function} and {@code

@@ -26,13 +26,17 @@ public final class KeySanitizer implements SanitizingFunction {
     /** 32 bytes in base64, without the padding, which is optional. */
     private static final Pattern KEY = Pattern.compile("[A-Za-z0-9+/]{43}");
 
-    /** Hides a key that another property source overrides, and so is not known by its value. */
+    /**
+     * Matches the name of the key property. This hides a key that is overridden by another property source, and whose value is therefore not known here.
+     */
     private static final Pattern NAME =
             Pattern.compile("gossip[._]discovery[._]security[._]key", Pattern.CASE_INSENSITIVE);
 
     private final Environment environment;
 
-    /** Includes earlier keys, because the node keeps its keys if the environment changes. */
+    /**
+     * The keys to hide. Earlier keys are retained, because the node keeps using them after the environment changes.
+     */
     private final Set<String> keys = ConcurrentHashMap.newKeySet();
 
     /**

@@ -75,7 +75,7 @@ public record SelfDescriptor(
     }
 
     /**
-     * Estimated times until callers avoid an unresponsive member and until it is declared dead.
+     * Estimated times until an unresponsive member becomes suspect and until it is declared dead.
      *
      * @param preset LOCAL or LAN; null if the failure detection settings match none of them
      */

@@ -45,7 +45,7 @@ public record ServiceDescriptor(
         CALLABLE,
         /** All calls go to another site. */
         FAILED_OVER,
-        /** Calls go only to instances that do not reply to probes, or whose site is in doubt. */
+        /** Calls go only to instances that do not reply to probes, or whose site is not linked. */
         NO_REPLY,
         /** Instances run, but none of them gets calls. Each has its reason. */
         NOT_CALLABLE,

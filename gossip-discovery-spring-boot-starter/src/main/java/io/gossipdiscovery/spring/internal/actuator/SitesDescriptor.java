@@ -68,7 +68,7 @@ public record SitesDescriptor(
      * @param since when the state began, by the clock of a link node; null if none replies
      * @param roundTripMillis null unless the site is linked
      * @param links the link nodes of this site that are set up for it
-     * @param problems in English for people
+     * @param problems human-readable descriptions of what is wrong
      */
     public record SiteDescriptor(
             String name,
@@ -158,10 +158,10 @@ public record SitesDescriptor(
     /**
      * The calls to a service that leave this site.
      *
-     * @param text such as "2 of 6 here, 67 % of calls go to us"
+     * @param text such as "2 of 6 here, 67 % of calls go to west"
      * @param here number of instances of this site that get calls
      * @param shares the part of the calls that each other site gets, up to 1
-     * @param lastResort whether even these instances are in doubt, for example in a disconnected site
+     * @param lastResort whether even these instances are only a last resort, for example in a disconnected site
      */
     public record FailoverDescriptor(
             String text, int here, int needed, Map<String, Double> shares, boolean lastResort) {

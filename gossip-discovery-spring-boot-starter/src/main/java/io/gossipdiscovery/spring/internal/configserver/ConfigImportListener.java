@@ -43,7 +43,8 @@ public final class ConfigImportListener implements ApplicationListener<Applicati
         private static Function create(ConfigurableBootstrapContext bootstrap, Function other) {
             PropertyResolver settings =
                     Objects.requireNonNull(bootstrap.get(PropertyResolver.class));
-            // Such a test gets a cluster of its own, but only after this lookup.
+            // A test without a cluster name is isolated in its own cluster, but that happens only
+            // after this lookup, so it must be detected here.
             boolean isIsolated =
                     TestIsolation.isInTest()
                             && settings.get(PREFIX + ".cluster", String.class, "").isEmpty();

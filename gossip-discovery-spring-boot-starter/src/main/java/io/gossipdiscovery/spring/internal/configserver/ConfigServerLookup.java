@@ -30,15 +30,14 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Answers the Config client's question for its servers. While the application starts, it reads the
+ * Finds Config Server instances for the Spring Cloud Config client. While the application starts, it reads the
  * catalog of a seed without joining. Later, it asks the application's discovery client.
  */
 public final class ConfigServerLookup
         implements ConfigServerInstanceProvider.Function,
                 ApplicationListener<ContextRefreshedEvent> {
     /**
-     * The nodes of applications that have started. A refresh makes a new bootstrap context, which
-     * has no other way to its application, and the seeds may be gone by then.
+     * The nodes of running applications. A refresh creates a new bootstrap context that has no other access to its application's node, and the seeds may be gone by then.
      */
     private static final Set<GossipNode> NODES =
             Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
@@ -136,7 +135,9 @@ public final class ConfigServerLookup
         return askSeeds(new NodeClient(config), InitialViewWaiter.limit(properties.join().waitingTime()));
     }
 
-    /** Asks until a seed answers. As for any first lookup, the time limit counts only once. */
+    /**
+     * Queries the seeds until one answers. The time limit applies to all lookups together rather than to each one.
+     */
     private Catalog askSeeds(NodeClient reader, Duration limit) throws IOException {
         while (true) {
             long startNanos = System.nanoTime();

@@ -16,7 +16,9 @@ import java.util.concurrent.ConcurrentSkipListMap;
 public final class ApplicationRouting {
     private final GossipDiscoveryClient client;
 
-    /** One for each context that Spring Cloud LoadBalancer has created, and keeps. */
+    /**
+     * The callers by service name. There is one for each child context that Spring Cloud LoadBalancer has created.
+     */
     private final Map<String, ServiceCaller> callers =
             new ConcurrentSkipListMap<>(String.CASE_INSENSITIVE_ORDER);
 

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Finds the member that an entry of the history names for calls to an instance. */
+/** Determines the member to which a history entry about calls to an instance is attributed. */
 public final class HistoryMemberLookup {
     private HistoryMemberLookup() {}
 
@@ -18,7 +18,9 @@ public final class HistoryMemberLookup {
         return entry.site().isPresent() ? entry.site().get() : entry.node();
     }
 
-    /** A held instance gets a member with its own name, so that its holder is not blamed. */
+    /**
+     * Returns the member to name in the history. A held instance is shown under its own name, so that its failures are not attributed to the node that holds it.
+     */
     public static Optional<Member> of(GossipDiscovery node, CatalogEntry entry) {
         if (entry.isHeld()) {
             NodeMetadata only = new NodeMetadata(1, new TreeMap<>(), List.of(entry.instance()));

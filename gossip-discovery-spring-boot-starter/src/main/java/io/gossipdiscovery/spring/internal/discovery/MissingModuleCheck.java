@@ -22,7 +22,7 @@ import org.springframework.util.ClassUtils;
 import java.util.List;
 
 /**
- * Finds the libraries beside which the starter needs one of our optional modules. It runs before
+ * Detects libraries that require one of our optional modules, and reports if that module is missing. It runs before
  * the application registers anywhere, even with lazy initialization.
  */
 public final class MissingModuleCheck implements SmartInitializingSingleton {
@@ -77,10 +77,7 @@ public final class MissingModuleCheck implements SmartInitializingSingleton {
     }
 
     /**
-     * Looks at the members of a composite client, so it finds any registry, but no client that is
-     * switched off. The simple client only has fixed addresses from the settings. A client that the
-     * application has written itself often serves only a few external services, so it causes just a
-     * warning.
+     * Fails the startup if the composite discovery client contains another registry's client. Spring's simple client is allowed, because it only has fixed addresses. A client written by the application causes only a warning, because it often serves just a few external services.
      */
     private void refuseOthers(List<?> members, Class<?> gossip, Class<?> simple) {
         List<String> others =

@@ -120,7 +120,9 @@ public final class ServiceCaller {
         update(candidates);
     }
 
-    /** Takes the instances that gossip knows. Returns false if it knows none that can be called. */
+    /**
+     * Updates the caller with the instances from the catalog. Returns false if none of them can be called.
+     */
     public boolean useGossip(Catalog catalog) {
         Route route = router.route(catalog, service);
         if (source != route) {
@@ -140,8 +142,7 @@ public final class ServiceCaller {
     }
 
     /**
-     * Takes the list of another client, such as the fixed addresses from the settings. Other sites
-     * stand by for them, as they do for the instances of gossip.
+     * Updates the caller with the instances of another discovery client, such as fixed addresses from the settings. Failover to other sites still applies.
      */
     public synchronized void useOther(List<ServiceInstance> listed, Catalog catalog) {
         OtherList latest = new OtherList(listed, router.route(catalog, service));
@@ -165,7 +166,7 @@ public final class ServiceCaller {
         return ServiceInstances.isRemote(instance) && listed.contains(instance);
     }
 
-    /** Takes the instances of both registries of a migration. */
+    /** Updates the caller with the merged instances of both registries during a migration. */
     public synchronized void useMerged(Candidates merged) {
         if (!merged.equals(source)) {
             update(merged);

@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Converts the routes of one router to Spring's type, once for each route. Thread-safe. */
 public final class ServiceInstances {
-    /** Maximum number of services. At the limit, all are converted again. */
+    /** Maximum number of cached services. At the limit, the cache is cleared. */
     private static final int MAX_SERVICES = 4096;
 
     private final Map<String, Converted> cache = new ConcurrentHashMap<>();
@@ -53,7 +53,7 @@ public final class ServiceInstances {
     /**
      * Returns the instances to call. The list is the same object for the same route.
      *
-     * @param name what the router was asked for. The instances of {@code orders--east} have another
+     * @param name the name that was looked up, such as {@code orders--east}, which may differ from the service name of the instances
      */
     public List<ServiceInstance> of(String name, Route route) {
         List<Instance> instances = route.instances();

@@ -9,7 +9,7 @@ import tools.jackson.databind.json.JsonMapper;
  * The JSON format of events, questions and answers. It depends on no setting of the application,
  * because sender and receiver must agree. Annotations on the types do apply.
  *
- * <p>The starter for Spring Boot 3 has this class again, for Jackson 2.
+ * <p>The starter for Spring Boot 3 has its own version of this class for Jackson 2.
  */
 public final class EventJson {
     private EventJson() {}

@@ -69,7 +69,9 @@ public final class JsonEvents implements GossipEvents {
         }
         byte[] payload = write(event);
         if (!readableTypes.contains(type)) {
-            read(payload, type); // fails here, instead of in all receivers
+            // Deserialize once, so that an unreadable event fails in the publisher rather than in
+            // every receiver.
+            read(payload, type);
             readableTypes.add(type);
         }
         messaging().publish(type.getName(), payload);
@@ -136,7 +138,9 @@ public final class JsonEvents implements GossipEvents {
     private <T> T read(byte[] payload, Class<T> type) {
         try {
             return json.get().readValue(payload, type);
-        } catch (Exception e) { // not passed on, because its message has text of the sender
+        } catch (Exception e) {
+            // The exception is not passed on, because its message contains untrusted text from the
+            // sender.
             throw new IllegalArgumentException(
                     "Cannot read "
                             + type.getName()
@@ -148,7 +152,8 @@ public final class JsonEvents implements GossipEvents {
     private byte[] write(@Nullable Object value) {
         try {
             return json.get().writeValueAsBytes(value);
-        } catch (Exception e) { // checked in Jackson 2
+        } catch (Exception e) {
+            // Jackson 2 throws a checked exception here.
             throw new IllegalArgumentException("Cannot write JSON: " + e.getMessage(), e);
         }
     }

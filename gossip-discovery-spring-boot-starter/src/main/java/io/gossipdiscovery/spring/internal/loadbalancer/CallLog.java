@@ -43,7 +43,7 @@ public final class CallLog {
     private final AtomicLong probedNanos = new AtomicLong(System.nanoTime() - PROBE_INTERVAL_NANOS);
 
     /**
-     * The node whose list of problems covers the caller. A restart of the context makes a new one.
+     * The node with which the caller is registered for problem reporting. Restarting the context creates a new node.
      */
     private final AtomicReference<@Nullable GossipDiscovery> watchedBy = new AtomicReference<>();
 
@@ -127,7 +127,8 @@ public final class CallLog {
     private static void ejected(
             GossipDiscovery running, CatalogEntry entry, ConnectionFailure failure) {
         addToHistory(running, entry, Kind.EJECTED, failure.name());
-        // The node of an import is a link node, which has no part in the call.
+        // Skip imported instances. Their node is only the link node, which is not involved in the
+        // call.
         if (entry.site().isEmpty()) {
             running.checkNow(entry.node().address());
             if (failure != ConnectionFailure.TIMED_OUT) {
@@ -144,7 +145,9 @@ public final class CallLog {
                 .ifPresent(NodeAccess.inspect(running)::addToHistory);
     }
 
-    /** If an instance has not answered in time, its process may be frozen. A probe finds out. */
+    /**
+     * Probes the node of an instance after a call timed out, to find out whether its process is frozen.
+     */
     void timedOut(Target target, long nowNanos) {
         long last = probedNanos.get();
         if (nowNanos - last >= PROBE_INTERVAL_NANOS && probedNanos.compareAndSet(last, nowNanos)) {

@@ -26,8 +26,7 @@ import java.net.URI;
 import java.util.Objects;
 
 /**
- * Tells the {@link Caller} of one service when each call starts and how it ends, and does what the
- * caller asks for in return. Runs on the threads that make the calls, and never blocks them.
+ * Tells the {@link Caller} of one service when each call starts and how it ends, and runs the connection checks that the caller requests. Runs on the threads that make the calls, and never blocks them.
  */
 public final class CallReporter implements LoadBalancerLifecycle<Object, Object, ServiceInstance> {
     private static final boolean HAS_WEB_MVC =
@@ -85,8 +84,8 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
                         service.service(), loadBalancers, this, request, instance),
                 service.targetOf(instance));
         if (isWebSocket(request)) {
-            // It ends when the user leaves, and a gateway does not report that it could not
-            // connect.
+            // This long-lived call ends only when the user disconnects, and a gateway does not
+            // report a failure to connect. Check the connection instead of tracking the call.
             caller.requestCheck(instance, now);
         } else {
             running.put(request, caller.start(instance, now));
@@ -116,11 +115,13 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         log.update();
     }
 
-    /** Takes an attempt that has got a response, in any of the forms in which clients report it. */
+    /**
+     * Records an attempt that received a response. The type of the response object depends on the HTTP client.
+     */
     void answered(@Nullable Request<?> request, @Nullable Object response) {
         if (response instanceof ClientHttpResponse) {
-            // Spring passes it on only if reading its status has failed. HttpURLConnection waits
-            // for the answer to a POST only then.
+            // Spring passes the raw response only if reading its status failed. That is the point
+            // at which HttpURLConnection waits for the response to a POST, so this is a timeout.
             end(request, Outcome.TIMEOUT);
         } else if (response instanceof ResponseData data && data.getHttpStatus() != null) {
             end(request, Outcome.ofHttpStatus(data.getHttpStatus().value()));
@@ -148,7 +149,7 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         follow(now);
     }
 
-    /** Takes an attempt that has ended with an exception. */
+    /** Records an attempt that failed with an exception. */
     void failed(@Nullable Request<Object> request, Throwable exception) {
         Call<ServiceInstance> call = running.remove(request);
         if (call == null || request == null) {
@@ -197,7 +198,9 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         log.update();
     }
 
-    /** If the call was made without TLS, a failure of TLS is about the target of a redirect. */
+    /**
+     * Returns whether the call itself used TLS. If it did not, a TLS failure must come from the target of a redirect.
+     */
     private static boolean usesTls(ServiceInstance called, Request<Object> request) {
         RequestData data = GatewayAttempts.dataOf(request);
         if (called.isSecure() || data == null) {

@@ -83,8 +83,7 @@ final class ClientExceptions {
     private ClientExceptions() {}
 
     /**
-     * Returns how a call has ended whose exception is no failure of the connection. If the
-     * exception has nothing to do with I/O, as with a full bulkhead, the instance is not at fault.
+     * Classifies an exception that is not a connection failure. If it is unrelated to I/O, as with a full bulkhead, the instance is not at fault.
      */
     static Outcome outcomeOf(Throwable exception) {
         List<Throwable> causes = causes(exception);
@@ -124,7 +123,7 @@ final class ClientExceptions {
                 : Optional.empty();
     }
 
-    /** Returns the same for an exception that is known to come from the connection. */
+    /** Classifies an exception that is known to come from the connection to the instance. */
     static Optional<ConnectionFailure> failureOf(Throwable exception) {
         List<Throwable> causes = causes(exception);
         if (causes.stream().anyMatch(ClientExceptions::isConnectTimeout)) {
@@ -173,7 +172,9 @@ final class ClientExceptions {
                 .anyMatch(it -> HUNG_UP.contains(name(it)) || isFromReadingTheRequest(it));
     }
 
-    /** A gateway reads the body while it calls, and its own client may send a malformed one. */
+    /**
+     * Returns whether the exception arose while reading the incoming request. A gateway streams that body during the call, so a malformed upload must not count against the instance.
+     */
     private static boolean isFromReadingTheRequest(Throwable cause) {
         return Arrays.stream(cause.getStackTrace())
                 .anyMatch(frame -> REQUEST_BODIES.contains(frame.getClassName()));
@@ -185,7 +186,9 @@ final class ClientExceptions {
                 || cause instanceof SocketTimeoutException && isFromConnecting(cause);
     }
 
-    /** If there is no route to the network, the JDK throws a plain {@link SocketException}. */
+    /**
+     * Returns whether the connection was refused or had no route. For an unreachable network, the JDK throws a plain {@link SocketException}.
+     */
     private static boolean isRefused(Throwable cause) {
         return cause instanceof ConnectException
                 || cause instanceof NoRouteToHostException
@@ -202,7 +205,9 @@ final class ClientExceptions {
                 .anyMatch(frame -> CONNECTING.contains(frame.getMethodName()));
     }
 
-    /** Each library has a class of its own for a timeout. A time limiter interrupts the thread. */
+    /**
+     * Returns whether the client gave up waiting. Each library has its own timeout exception, and a time limiter interrupts the thread instead.
+     */
     private static boolean hasStoppedWaiting(Throwable cause) {
         return name(cause).contains("Timeout")
                 || cause instanceof InterruptedIOException
@@ -210,7 +215,9 @@ final class ClientExceptions {
                 || cause instanceof CancellationException;
     }
 
-    /** The JDK's channels report a reset connection or a broken pipe with a plain exception. */
+    /**
+     * Returns whether an established connection broke. The JDK's channels have no specific exception type for a reset or a broken pipe.
+     */
     private static boolean isBroken(Throwable root) {
         boolean isClosedByThisApplication = root instanceof AsynchronousCloseException;
         return root instanceof EOFException

@@ -24,7 +24,9 @@ public final class ConnectRetry {
     /** Methods that change nothing (RFC 9110, section 9.2.1). */
     private static final Set<String> SAFE_METHODS = Set.of("GET", "HEAD", "OPTIONS");
 
-    /** Where the first attempt has failed, while this thread makes the second one. */
+    /**
+     * The address at which the first attempt failed. It is set only while this thread runs the retry.
+     */
     private static final ThreadLocal<Target> FAILED = new ThreadLocal<>();
 
     private final Map<Throwable, Target> failedConnections =
@@ -76,7 +78,7 @@ public final class ConnectRetry {
     }
 
     /**
-     * Does the same for a reactive client.
+     * Sends a request of a reactive client, and retries it once if it could not connect and may be repeated.
      *
      * @param attempt makes an attempt that avoids the given instances
      */

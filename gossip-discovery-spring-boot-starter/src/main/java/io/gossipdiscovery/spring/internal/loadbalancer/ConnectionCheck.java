@@ -41,7 +41,7 @@ public final class ConnectionCheck {
     /** Time for each answer in the TLS handshake. After it, the handshake counts as failed. */
     private static final int HANDSHAKE_MILLIS = 5000;
 
-    /** Needs no shutdown: a thread ends one second after its last check. */
+    /** Runs the checks. The pool needs no shutdown, because idle threads end after one second. */
     private final ThreadPoolExecutor threads =
             new ThreadPoolExecutor(
                     MAX_CHECKS,
@@ -83,8 +83,7 @@ public final class ConnectionCheck {
     }
 
     /**
-     * If this machine has no socket or no port left for the check, the instance is not blamed. Nor
-     * is it if calls go through a proxy, because a direct connection says nothing about them.
+     * Tries to connect to the instance. No failure is reported if this machine has run out of sockets or ports, or if calls go through a proxy, because the result would say nothing about the instance.
      */
     private Optional<ConnectionFailure> check(
             String service, Target address, ConnectionFailure seen) {
@@ -115,8 +114,7 @@ public final class ConnectionCheck {
     }
 
     /**
-     * Unless clients check the names of services, it is not known what they trust. Then this tries
-     * each SSL bundle and the JVM's default.
+     * Returns whether a TLS handshake with the instance succeeds. Without verified service names, the clients' trust store is unknown, so this tries each SSL bundle and the JVM's default.
      */
     private boolean anyHandshakeSucceeds(String service, Target address) {
         if (security != null && security.appliesTo(service)) {

@@ -72,7 +72,9 @@ public final class FailoverHeader {
                 || hasArrived(service);
     }
 
-    /** A class of its own, so that it is only loaded if the servlet API is there. */
+    /**
+     * Isolates the use of the servlet API, so that it is loaded only if it is on the class path.
+     */
     private static final class Servlets {
         static @Nullable String header() {
             try {

@@ -28,7 +28,9 @@ import java.util.regex.Pattern;
 final class GatewayAttempts {
     private static final String ATTRIBUTE = GatewayAttempts.class.getName();
 
-    /** Where the two gateways keep the URL of the instance. Their classes may be missing. */
+    /**
+     * The request attributes in which the WebFlux and WebMVC gateways store the instance's URL. They are spelled out, because the gateway classes may be missing.
+     */
     private static final List<String> URL_ATTRIBUTES =
             List.of(
                     "org.springframework.cloud.gateway.support.ServerWebExchangeUtils.gatewayRequestUrl",

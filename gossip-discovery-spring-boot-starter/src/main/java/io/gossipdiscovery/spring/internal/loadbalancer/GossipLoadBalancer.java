@@ -35,13 +35,19 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
     private final InstanceLookup lookup;
     private final CallReporter reporter;
 
-    /** The application's suppliers, without the outer ones whose work the caller does itself. */
+    /**
+     * The application's chain of suppliers, without the outer ones whose function the {@link Caller} already provides.
+     */
     private final ServiceInstanceListSupplier rules;
 
-    /** Null until a lookup has shown that there are no rules, and only our client behind them. */
+    /**
+     * A shortcut that updates the caller without running the suppliers. It is null until a lookup has shown that they apply no rules and use only our discovery client.
+     */
     private volatile @Nullable Mono<Void> updateWithoutRules;
 
-    /** One choice, and what is known about its request. */
+    /**
+     * The input for one load balancing decision: the request, the instances already tried, and whether the call must stay in this site.
+     */
     private record Question(Request<?> request, List<Target> tried, boolean staysInSite) {}
 
     GossipLoadBalancer(
@@ -122,7 +128,7 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
     }
 
     /**
-     * Gives the rules a wider offer for as long as they leave no instance that can take the call.
+     * Applies the application's suppliers to increasingly wide lists of instances, until they select one that can take the call.
      */
     private Mono<List<ServiceInstance>> applyRules(Question question) {
         return applyRules(question, Offer.PREFERRED)
@@ -143,7 +149,9 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
                         });
     }
 
-    /** Rules may count their calls, so they are not asked again about the same instances. */
+    /**
+     * Applies the suppliers to the next offer only if it adds instances. Suppliers may be stateful, so they are not run twice on the same list.
+     */
     private Mono<List<ServiceInstance>> ifWider(Question question, Offer offer, Offer previous) {
         return lookup.offer(offer, question.staysInSite).size()
                         > lookup.offer(previous, question.staysInSite).size()
@@ -161,7 +169,8 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
                                 updateWithoutRules = query.quickUpdate;
                             }
                         })
-                // A supplier may have a cached list, or one that was made for another query.
+                // Filter again, because a supplier may return a cached list or one that was built
+                // for another query.
                 .map(left -> InstanceLookup.allowed(left, question.staysInSite));
     }
 }

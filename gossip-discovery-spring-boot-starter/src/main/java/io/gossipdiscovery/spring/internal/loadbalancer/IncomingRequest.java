@@ -30,14 +30,16 @@ public final class IncomingRequest {
     }
 
     /**
-     * A call is cancelled either by a time limiter, or because the application's client has gone.
+     * Determines why a call was cancelled: either a time limiter fired, or the client of the incoming request disconnected.
      */
     static Outcome outcomeOfCancellation(ContextView context) {
         IncomingRequest request = context.getOrDefault(IncomingRequest.class, null);
         return request != null && request.hasHungUp ? Outcome.ABANDONED : Outcome.TIMEOUT;
     }
 
-    /** Comes first, so that only a cancellation by the server passes it. */
+    /**
+     * Tracks each incoming request. This filter runs first, so that the only cancellations it sees are those by the server.
+     */
     public static final class Filter implements WebFilter, Ordered {
         @Override
         public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {

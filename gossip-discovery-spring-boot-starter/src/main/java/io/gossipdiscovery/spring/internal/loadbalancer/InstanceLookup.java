@@ -43,11 +43,13 @@ public final class InstanceLookup {
     private final @Nullable RegistryMerger merger;
     private final Duration cacheTime;
 
-    /** A discovery client has no parameter for this, and Spring's suppliers lie in between. */
+    /**
+     * The query that this thread is running. It cannot be passed as a parameter, because the call goes through Spring's suppliers and the discovery client API.
+     */
     private final ThreadLocal<Query> current = new ThreadLocal<>();
 
     /**
-     * The open queries for more than the preferred instances, for suppliers that switch threads.
+     * The running queries that ask for more than the preferred instances. They are consulted if a supplier switches threads and so loses {@link #current}.
      */
     private final Set<Query> widerQueries = ConcurrentHashMap.newKeySet();
 
@@ -88,9 +90,7 @@ public final class InstanceLookup {
     }
 
     /**
-     * Returns the first list of a supplier, which gets the offer of the query from our clients. If
-     * it asks them on another thread, its query is unknown, so it gets the widest offer that any
-     * open query wants.
+     * Runs a supplier for a query and returns the first list that it emits. If the supplier calls our discovery client on another thread, the query cannot be identified, so it gets the widest offer that any running query asks for.
      */
     Mono<List<ServiceInstance>> ask(Supplier<Flux<List<ServiceInstance>>> supplier, Query query) {
         return new Mono<>() {
@@ -103,7 +103,9 @@ public final class InstanceLookup {
                 try {
                     Flux.defer(supplier)
                             .next()
-                            .doOnEach(any -> close(query)) // the call itself may follow at once
+                            // Close the query before the result is emitted, because the actual call
+                            // may follow immediately.
+                            .doOnEach(any -> close(query))
                             .doOnCancel(() -> widerQueries.remove(query))
                             .subscribe(subscriber);
                 } finally {
@@ -251,8 +253,7 @@ public final class InstanceLookup {
     }
 
     /**
-     * A reactive client emits each instance on its own, which takes long if there are many. So if
-     * its answer can only be that of gossip, the result reads the catalog instead.
+     * Returns a faster update that reads the catalog directly if the client's answer can only come from gossip. A reactive client emits instances one by one, which is slow for large services.
      */
     private @Nullable Mono<Void> quickUpdate(ReactiveDiscoveryClient client, Mono<Void> update) {
         if (client.getClass() != ReactiveCompositeDiscoveryClient.class) {
@@ -282,7 +283,9 @@ public final class InstanceLookup {
                                         : update);
     }
 
-    /** Compares exact classes, because a subclass or a proxy may have rules of its own. */
+    /**
+     * Returns whether a composite client contains only the gossip client and the one for fixed addresses. Exact classes are compared, because a subclass or a proxy may behave differently.
+     */
     private static boolean hasOnly(List<?> members, Class<?> gossip, Class<?> fixed) {
         return members.stream().anyMatch(it -> it.getClass() == gossip)
                 && members.stream()

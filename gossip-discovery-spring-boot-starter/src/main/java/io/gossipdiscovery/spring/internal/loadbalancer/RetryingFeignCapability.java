@@ -8,7 +8,9 @@ import org.springframework.aot.hint.annotation.Reflective;
 
 import java.io.IOException;
 
-/** Gives Feign the retry of the {@link ConnectRetry}. */
+/**
+ * Adds {@link ConnectRetry} to Feign clients, so that a safe request is retried if it cannot connect.
+ */
 public final class RetryingFeignCapability implements Capability {
     private final ConnectRetry connectRetry;
 

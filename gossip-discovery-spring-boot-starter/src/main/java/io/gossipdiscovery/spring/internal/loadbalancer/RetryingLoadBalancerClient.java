@@ -13,8 +13,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Gives {@code RestTemplate} and {@code RestClient} the retry of the {@link ConnectRetry}. Spring
- * Cloud's own retry chooses its instances itself, and gets none.
+ * Adds {@link ConnectRetry} to {@code RestTemplate} and {@code RestClient}. It does not apply if Spring Cloud's own retry is used, which chooses its instances itself.
  *
  * <p>The class is not final, because the module for verified names wraps it in a proxy.
  */
@@ -52,7 +51,8 @@ public class RetryingLoadBalancerClient extends BlockingLoadBalancerClient {
                 true,
                 attempt,
                 () -> {
-                    if (!request.getHeaders().equals(headers)) { // they may be read-only
+                    // Restore the headers only if they have changed, because they may be read-only.
+                    if (!request.getHeaders().equals(headers)) {
                         request.getHeaders().clear();
                         request.getHeaders().addAll(headers);
                     }

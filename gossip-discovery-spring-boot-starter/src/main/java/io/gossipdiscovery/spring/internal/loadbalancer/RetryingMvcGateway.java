@@ -60,7 +60,7 @@ public final class RetryingMvcGateway implements ProxyExchange {
                         .uri(url)
                         .headers(FailoverHeader.addTo(request.getHeaders(), next));
         request.getResponseConsumers().forEach(second::responseConsumer);
-        // The load balancer's filter reports the end of the request, which is that of this attempt.
+        // Only the start of the retry is reported here. The load balancer's filter reports its end.
         first.reporter().onStartRequest(first.request(), new DefaultResponse(next));
         return sender.exchange(second.build());
     }
@@ -71,15 +71,18 @@ public final class RetryingMvcGateway implements ProxyExchange {
         return balancer == null ? null : balancer.choose(first.service(), first.request());
     }
 
-    /** A body is a stream, of which the first attempt may use up a part. */
+    /**
+     * Returns whether the request may have a body. Such a request cannot be retried, because the first attempt may have consumed part of the stream.
+     */
     private static boolean mayHaveBody(HttpServletRequest request) {
         try {
             ServletInputStream body = request.getInputStream();
             if (body.isFinished()) {
                 return false;
             }
-            // Some servers report the end only after a read. Then the headers tell, unless a
-            // filter has replaced the body, or HTTP/2 sends one without announcing it.
+            // Some servers report an empty body only after a read. Fall back to the headers, unless
+            // a filter has replaced the body or the protocol is HTTP/2, which can send a body
+            // without announcing it.
             ServletRequest original = request;
             while (original instanceof ServletRequestWrapper wrapper) {
                 original = wrapper.getRequest();

@@ -15,7 +15,7 @@ import reactor.core.publisher.Mono;
 import java.util.List;
 
 /**
- * Gives {@code WebClient} the retry of the {@link ConnectRetry}, and reports cancellations.
+ * Adds {@link ConnectRetry} to {@code WebClient}, and reports cancelled calls.
  *
  * <p>The class is not final, because the module for verified names wraps it in a proxy.
  */

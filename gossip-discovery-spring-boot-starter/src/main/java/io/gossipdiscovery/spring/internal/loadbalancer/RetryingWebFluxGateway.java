@@ -53,7 +53,8 @@ public final class RetryingWebFluxGateway implements BeanPostProcessor {
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
-        // A subclass may send in another way. A native image cannot define a proxy class.
+        // Wrap only the exact class, because a subclass may send requests differently. Skip native
+        // images, which cannot define a proxy class.
         boolean isKnown =
                 bean instanceof NettyRoutingFilter
                         && AopProxyUtils.ultimateTargetClass(bean) == NettyRoutingFilter.class;

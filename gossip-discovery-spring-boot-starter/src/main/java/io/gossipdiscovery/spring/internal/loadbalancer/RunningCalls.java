@@ -12,8 +12,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The call that each request of the load balancer is making. Some clients never report the end of a
- * call, so this class keeps no request alive. Thread-safe.
+ * Maps each load balancer request to its running call. Requests are referenced weakly, because some clients never report the end of a call. Thread-safe.
  */
 final class RunningCalls {
     private final Map<Key, Call<ServiceInstance>> calls = new ConcurrentHashMap<>();

@@ -59,7 +59,7 @@ public final class WebFluxGatewayFilter implements GlobalFilter, HttpHeadersFilt
     }
 
     /**
-     * If a call times out while its body is still arriving, the gateway's client may be at fault.
+     * Tracks whether the request body is still being uploaded. If a call times out during the upload, the gateway's client may be at fault rather than the instance.
      */
     private static final class Upload extends ServerHttpRequestDecorator {
         volatile boolean isRunning;

@@ -9,7 +9,7 @@
  *   <li>{@code CallReporter} tells the caller about the start and the end of each call. It runs the
  *       checks that the caller asks for with {@code ConnectionCheck}, and gives its events to
  *       {@code CallLog}.
- *   <li>Safe requests that could not connect go to another instance. The {@code Resending} classes
+ *   <li>Safe requests that could not connect go to another instance. The {@code Retrying} classes
  *       do that: for clients with {@code ConnectRetry}, and for gateways with {@code
  *       GatewayAttempts}.
  *   <li>{@code FailoverHeader} keeps calls from circling between sites.

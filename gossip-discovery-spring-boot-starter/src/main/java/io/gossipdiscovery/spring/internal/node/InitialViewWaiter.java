@@ -27,7 +27,9 @@ public final class InitialViewWaiter {
     /** The time limit if {@code join.timeout} is shorter. */
     private static final Duration MIN_WAIT = Duration.ofSeconds(2);
 
-    /** The lowest time limit once a peer has answered, because its view is then on the way. */
+    /**
+     * The minimum wait once a peer has answered, because its member list is then about to arrive.
+     */
     private static final long MIN_NANOS_WITH_PEER = TimeUnit.SECONDS.toNanos(5);
 
     /** Maximum number of services that warnings name. Further services cause no warning. */
@@ -97,8 +99,7 @@ public final class InitialViewWaiter {
     }
 
     /**
-     * Returns whether the answer would be empty while a seed is missing. The view may then come
-     * from a node that has just started too. On loopback, some default seeds are always missing.
+     * Returns whether a lookup would be empty while a seed has not been reached yet. The member list may then come from another node that has just started. On loopback, missing default seeds are normal.
      */
     private boolean isInDoubt(@Nullable String service) {
         return node.isRunning()
@@ -108,7 +109,7 @@ public final class InitialViewWaiter {
     }
 
     /**
-     * The instances of this node, and those that are still starting, say nothing about the cluster.
+     * Returns whether another node has an instance that has finished starting. Only such an instance shows that this node has found the running cluster.
      */
     private boolean knowsOtherInstance(@Nullable String service) {
         Catalog catalog = node.catalog();

@@ -25,7 +25,9 @@ final class JoinGate {
      * What the node can find out. Each answer may need I/O, so the gate asks only if it matters.
      */
     interface Facts {
-        /** Returns whether the node knows what another node knows, or has no seed but itself. */
+        /**
+         * Returns whether the node has received a peer's member list, or has no seed other than itself.
+         */
         boolean hasView();
 
         ReadyNodes readyNodes();
@@ -34,7 +36,7 @@ final class JoinGate {
         boolean areSeedsUnknown();
 
         /**
-         * Returns whether a seed is neither a member, nor refuses connections as a free port does.
+         * Returns whether a seed may be running without being a member. A seed that refuses connections is known not to run.
          */
         boolean hasUnexplainedSeed();
 
@@ -97,7 +99,9 @@ final class JoinGate {
             case NONE -> {
                 if (facts.areSeedsUnknown()) {
                     distrustDnsUntil =
-                            now.plus(STALE_DNS); // the two names may return at different times
+                            // The DNS names of the seeds and of the ready seeds may start to
+                            // resolve at different times.
+                            now.plus(STALE_DNS);
                     yield Optional.of(Reason.NO_DNS);
                 }
                 yield when(

@@ -46,8 +46,8 @@ record JoinGateInputs(GossipDiscovery node, List<String> readySeeds) implements 
 
     @Override
     public boolean hasUnexplainedSeed() {
-        // The node's own answers can be 30 s old, so only those of SeedSource beans are used. They
-        // come last.
+        // Resolve the configured seeds again, because the node's cached results can be 30 s old.
+        // Cached results are used only for SeedSource beans, which come last in the list.
         return Stream.concat(
                         SeedLists.lookUp(NodeAccess.inspect(node).config().seeds()).stream(),
                         NodeAccess.inspect(node).seeds().stream()

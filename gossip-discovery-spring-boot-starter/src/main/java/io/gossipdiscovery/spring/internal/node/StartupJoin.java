@@ -38,7 +38,9 @@ public final class StartupJoin implements ApplicationRunner, Ordered {
 
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
-    /** The time between two looks at DNS and the seeds, unless the members change. */
+    /**
+     * The interval at which DNS and the seeds are checked again. A membership change triggers an earlier check.
+     */
     private static final Duration RECHECK = Duration.ofSeconds(1);
 
     /** A wait is logged when the node has run this long. An ordinary join is over by then. */

@@ -56,7 +56,8 @@ public final class BlockingRunnerWarning
     private void warn(Thread main) {
         String runner = runnerIn(main.getStackTrace());
         if (runner.startsWith(StartupJoin.class.getName())) {
-            warnLater(main); // It explains its own wait.
+            // StartupJoin logs its own reason for waiting, so postpone this warning.
+            warnLater(main);
             return;
         }
         log.warn(

@@ -123,7 +123,7 @@ public class GossipServiceRegistry implements ServiceRegistry<GossipRegistration
         update(registration);
     }
 
-    /** Gives an operator's status to the instance that takes the place of another one. */
+    /** Transfers an operator's status override to the instance that replaces another one. */
     synchronized void moveOverride(Instance.Key from, Instance.Key to) {
         InstanceStatus status = overrides.remove(from);
         if (status != null) {

@@ -24,8 +24,7 @@ final class HealthStatusTracker {
     static final int GRACE_SECONDS = 10;
 
     /**
-     * The grace period if checks give no result. A platform's five probes then each take their full
-     * timeout.
+     * The grace period, in seconds, if health checks hang. It corresponds to five platform probes that each run into their timeout.
      */
     static final int HANGING_GRACE_SECONDS = 5 * TIMEOUT_SECONDS;
 
@@ -34,7 +33,7 @@ final class HealthStatusTracker {
     private long passedAt;
     private InstanceStatus latest = InstanceStatus.STARTING;
 
-    /** Lets one second pass. */
+    /** Advances the clock by one second. */
     void tick() {
         seconds++;
     }
@@ -53,7 +52,7 @@ final class HealthStatusTracker {
     }
 
     /**
-     * Takes the result of a check.
+     * Records the result of a health check.
      *
      * @param startedAt the value of {@link #now} when the check began
      */

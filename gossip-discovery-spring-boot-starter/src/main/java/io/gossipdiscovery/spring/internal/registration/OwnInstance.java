@@ -43,10 +43,14 @@ public final class OwnInstance implements ApplicationListener<ContextRefreshedEv
     /** Whether the registration comes from the settings, not from a bean of the application. */
     private boolean isFromSettings;
 
-    /** The instance of such a bean, as it was before the first start. */
+    /**
+     * If the application defines its own registration bean, the instance that this bean had before the first start.
+     */
     private @Nullable Instance given;
 
-    /** The metadata of the last description. Differences from it come from the application. */
+    /**
+     * The metadata that was last derived from the settings. Any difference in the registration was made by the application.
+     */
     private Map<String, String> described = Map.of();
 
     public OwnInstance(
@@ -79,8 +83,7 @@ public final class OwnInstance implements ApplicationListener<ContextRefreshedEv
     }
 
     /**
-     * Asks the web servers where they listen. On another machine than at the last start, the
-     * instance also gets a new id.
+     * Reads the addresses of the running web servers. If the process is now on a different machine than at its last start, the instance also gets a new id.
      */
     synchronized void serversStarted() {
         ApplicationContext child = management;
@@ -117,7 +120,9 @@ public final class OwnInstance implements ApplicationListener<ContextRefreshedEv
         return instance;
     }
 
-    /** Puts a description into the registration, and repeats the application's changes in it. */
+    /**
+     * Updates the registration with a newly built instance, preserving the application's own changes to the metadata.
+     */
     synchronized void apply(GossipRegistration main, Instance description) {
         main.change(
                 current -> {

@@ -50,7 +50,9 @@ public final class SettingsRefresh implements ApplicationListener<EnvironmentCha
     @Override
     public void onApplicationEvent(EnvironmentChangeEvent event) {
         if (registration != null) {
-            registration.refresh(); // whatever has changed: a value may have a placeholder
+            // Refresh regardless of which property changed, because our settings may refer to it
+            // through a placeholder.
+            registration.refresh();
         }
         List<String> ignored =
                 event.getKeys().stream().filter(SettingsRefresh::needsRestart).sorted().toList();

@@ -148,7 +148,7 @@ public abstract class StatusCheck implements SmartLifecycle {
                     published = status;
                 }
             } catch (OutOfMemoryError e) {
-                // It would cancel the scheduled task. The next tick tries again.
+                // Rethrowing would cancel the periodic task. The next tick tries again.
             }
         }
     }

@@ -84,7 +84,9 @@ record WebServer(
         return address == null || address.isAnyLocalAddress() ? null : Address.of(address, 1);
     }
 
-    /** Asks the factory of an embedded server, which also knows what code has changed. */
+    /**
+     * Reads the settings from the embedded server's factory, which also reflects programmatic customizations.
+     */
     private static final class Embedded {
         static boolean isDefined(ApplicationContext context) {
             return context.getBeanNamesForType(WebServerFactory.class, false, false).length > 0;
@@ -108,7 +110,9 @@ record WebServer(
     }
 
     private static final class Container {
-        /** Returns null for the mock of a test, which has no server. */
+        /**
+         * Returns the servlet context path, or null for a mock context in a test, which has no server.
+         */
         static @Nullable String pathOf(Object bean) {
             return bean instanceof ServletContext servlet
                             && !"MockServletContext".equals(servlet.getServletContextName())

@@ -13,14 +13,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What the starter knows of the extension {@code gossip-discovery-bridge}: its ports. */
+/**
+ * Checks the port settings of the optional {@code gossip-discovery-bridge} module without depending on it.
+ */
 public final class BridgePorts {
     private static final String PREFIX = GossipDiscoveryProperties.PREFIX + ".bridge.";
     private static final List<String> APIS = List.of("eureka", "consul", "dns", "prometheus");
 
     private BridgePorts() {}
 
-    /** Throws if a port or a link is set that nothing would serve. */
+    /** Throws if a bridge port or a site link is configured, but the bridge module is missing. */
     public static void requireExtension(Environment environment) {
         List<String> set = new ArrayList<>(LinkSettings.present(environment));
         APIS.stream()
@@ -35,7 +37,9 @@ public final class BridgePorts {
         }
     }
 
-    /** Keeps a test from opening the ports of production. It may still ask for port 0. */
+    /**
+     * Disables fixed bridge ports in a test, so that it does not open those configured for production. Port 0 is still allowed.
+     */
     static void turnOffFixedOnes(ConfigurableEnvironment environment) {
         Map<String, Object> off = new HashMap<>();
         for (String api : APIS) {

@@ -221,7 +221,7 @@ public record GossipDiscoveryProperties(
      * @param retry Whether a GET, HEAD or OPTIONS request is sent to another instance, once, if the
      *     client could not connect.
      * @param choice How an instance is chosen within a priority. 'adaptive' is round robin in which
-     *     a failing or overloaded instance hands its turn to a better one. 'round-robin' never does
+     *     calls move from a failing or overloaded instance to a better one. 'round-robin' never does
      *     that. A balancer that the application defines is used in both cases.
      */
     public record LoadBalancer(
@@ -232,7 +232,7 @@ public record GossipDiscoveryProperties(
     /** How the load balancer chooses among the instances that may get a call. */
     public enum Choice {
         /**
-         * Round robin, in which a failing or overloaded instance hands its turn to a better one.
+         * Round robin, except that calls move from a failing or overloaded instance to a better one.
          */
         ADAPTIVE,
         /** Strict round robin, as in Spring Cloud LoadBalancer. */
@@ -261,9 +261,9 @@ public record GossipDiscoveryProperties(
      * @param confirmations Number of additional nodes that must suspect a member before the
      *     shortest timeout, 'suspicion.minimum', applies. Small clusters need fewer. Default is 3.
      * @param frozenTimeout Time until a member that accepts connections but does not reply, such as
-     *     a paused process, is declared dead. Callers avoid it meanwhile. Default is 30 s.
+     *     a paused process, is declared dead. It is suspect meanwhile. Default is 30 s.
      * @param flapLimit Number of comebacks, with less than a minute of running between them, after
-     *     which callers avoid a member. A comeback is a return after a pause or after being
+     *     which a member counts as flapping. A comeback is a return after a pause or after being
      *     declared dead, or a restart without leaving the cluster. 0 turns this off. Default is 3.
      */
     public record Suspicion(

@@ -14,7 +14,7 @@ import java.util.List;
  * @param timeout Maximum time that the application waits at startup for another node, before it
  *     reports readiness or answers a lookup. It counts from the start of the node. By default, it
  *     is 30s if 'join.required' is true. Otherwise, only readiness waits by default, for up to 30s,
- *     and only if a seed beyond loopback stays silent or rejects this node.
+ *     and only if a seed beyond loopback does not reply or rejects this node.
  * @param readySeeds Seeds that name only the nodes which the platform lists as ready, such as a
  *     second headless Service. If there are such nodes, this application is not ready before it has
  *     joined one of them.

@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/** What the starter knows of the links to other sites, which the bridge runs. */
+/**
+ * Checks the settings for links to other sites without depending on the bridge module, which implements them.
+ */
 final class LinkSettings {
     private static final String PREFIX = GossipDiscoveryProperties.PREFIX + ".sites.";
     private static final String LOOPBACK_URL =
@@ -32,7 +34,7 @@ final class LinkSettings {
                 .toList();
     }
 
-    /** Keeps a test from the sites of production. It may still use port 0 and URLs on loopback. */
+    /** Disables links to real sites in a test. Port 0 and URLs on loopback are still allowed. */
     static void turnOffRealOnes(ConfigurableEnvironment environment) {
         Binder binder = Binder.get(environment);
         if (!present(environment).isEmpty()

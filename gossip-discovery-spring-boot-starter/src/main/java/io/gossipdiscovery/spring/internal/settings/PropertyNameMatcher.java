@@ -9,8 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The name of a property as somebody has written it, and a guess at what they meant. It is compared
- * word by word, so case and separators do not matter. Immutable.
+ * Finds the known setting that a possibly misspelled property name was meant to be. Names are compared word by word, ignoring case and separators. Immutable.
  */
 final class PropertyNameMatcher {
 
@@ -114,9 +113,7 @@ final class PropertyNameMatcher {
     }
 
     /**
-     * Returns whether this name, which no setting has, was meant to be a security setting. The
-     * further it is from our prefix, the closer it must be to a real name, because it may belong to
-     * the application or to another library.
+     * Returns whether this unknown name was probably meant to be a security setting. The less its prefix resembles ours, the more closely the rest must match, because it may belong to the application or to another library.
      */
     boolean meansSecurity(String value) {
         if (identity().endsWith("verifyname") && value.contains("{service}")) {
@@ -168,7 +165,9 @@ final class PropertyNameMatcher {
                 .orElseThrow();
     }
 
-    /** Tells {@code service-name} from {@code services[0].name}, whose letters are nearly equal. */
+    /**
+     * Returns an extra cost if only one of the two names has a list index. This distinguishes {@code service-name} from {@code services[0].name}.
+     */
     private int indexPenalty(KnownSetting setting) {
         boolean needsIndex = setting.path().contains("[");
         if (indexes.isEmpty()) {
@@ -187,7 +186,8 @@ final class PropertyNameMatcher {
         List<String> written = mentionsUs() ? rest : words;
         List<String> real = setting.words();
         int least = Integer.MAX_VALUE;
-        // The keys of a map are free, so its name can end after any word.
+        // A map setting can be followed by arbitrary keys, so try every word as the end of its
+        // name.
         for (int end = setting.shape() == Shape.MAP ? 1 : written.size();
                 end <= written.size();
                 end++) {

@@ -91,7 +91,9 @@ public final class SettingsCheck implements BeanFactoryInitializer<ListableBeanF
         }
     }
 
-    /** Spring Boot's own report about a list with a gap would print the keys. */
+    /**
+     * Fails if the list of keys skips an index. This is checked here, because Spring Boot's own error message would print the keys.
+     */
     private void requireKeysWithoutGap() {
         String property = PREFIX + ".security.key";
         try {
@@ -106,7 +108,9 @@ public final class SettingsCheck implements BeanFactoryInitializer<ListableBeanF
         }
     }
 
-    /** Looks for the bean and not for the jar, because its auto-configuration may be excluded. */
+    /**
+     * Fails unless the module for verified names is active. It looks for the bean rather than the jar, because the auto-configuration may be excluded.
+     */
     private void requireVerifiedNames(String property) {
         boolean isSet =
                 !Binder.get(context.getEnvironment())

@@ -3,7 +3,7 @@ package io.gossipdiscovery.spring.internal.settings;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What any application may say about other sites. The bridge reads the settings of links.
+ * The site settings that apply to every application. The settings of links are read by the bridge module.
  *
  * @param minInstances Number of instances that each service of this application needs in its own
  *     site, 1 to 1,000. With fewer, a site to which the service fails over gets the calls of the

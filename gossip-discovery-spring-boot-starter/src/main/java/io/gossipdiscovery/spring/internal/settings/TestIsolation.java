@@ -39,7 +39,7 @@ public final class TestIsolation implements EnvironmentPostProcessor, Ordered {
     }
 
     /**
-     * Does the same for a context that Spring's test support is starting on this thread without a
+     * Isolates a context that Spring's test support is starting on this thread without a
      * {@code SpringApplication}, as {@code @SpringJUnitConfig} and the context runners do.
      */
     public static void isolateIfInTest(ConfigurableEnvironment environment) {

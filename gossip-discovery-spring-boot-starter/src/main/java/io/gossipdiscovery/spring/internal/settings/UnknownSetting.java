@@ -44,10 +44,12 @@ record UnknownSetting(
 
     private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^:}$]+)");
 
-    /** A key becomes part of a name if the separator before it is mistyped. */
+    /**
+     * Matches a secret inside a property name, where it ends up if the separator before the value is mistyped.
+     */
     private static final Pattern SECRET_IN_NAME = Pattern.compile("(?<=[:= ]).+|[A-Za-z0-9+/]{43}");
 
-    /** The name of a source may be a URL with a password. */
+    /** Matches the credentials in a URL, which may be the name of a property source. */
     private static final Pattern SECRET_IN_SOURCE = Pattern.compile("(?<=//)[^/]+(?=@)");
 
     /**
@@ -68,7 +70,8 @@ record UnknownSetting(
             }
         }
 
-        // A name in the placeholder of a real setting is read through that setting.
+        // A property that a real setting refers to through a placeholder is in use, so it is not
+        // reported.
         Set<String> skipped = new HashSet<>(inPlaceholders);
         List<UnknownSetting> found = new ArrayList<>();
         for (Property property : unread) {
@@ -155,7 +158,9 @@ record UnknownSetting(
                     || name.endsWith("_PORT") && value().matches("(tcp|udp|sctp)://.*");
         }
 
-        /** YAML gives an empty value to a group whose entries are all commented out. */
+        /**
+         * Returns whether this is a group of settings without entries, which YAML produces if all of them are commented out.
+         */
         boolean isEmptyGroup() {
             return written.isGroup() && value().isEmpty();
         }
@@ -191,7 +196,8 @@ record UnknownSetting(
                                                         "["
                                                                 + indexes.get(indexes.size() - 1)
                                                                 + "]"));
-                // A key that is indented too far must not become public metadata.
+                // A map accepts any entry, except an encryption key. Wrong YAML indentation must
+                // not publish the key as metadata.
                 case MAP ->
                         alone.containsDescendantOf(real) == ConfigurationPropertyState.PRESENT
                                 && !written.isKey(value());
