@@ -53,7 +53,9 @@ public interface GossipTestCluster extends AutoCloseable {
     /** Stops a node as a normal shutdown does: it tells other nodes that it leaves. */
     void leave(int node);
 
-    /** Kills a node if it runs, and starts it with its address and its first instances. */
+    /**
+     * Kills a node if it is running, and starts it again at the same address with its initial instances.
+     */
     void restart(int node);
 
     /**

@@ -48,14 +48,15 @@ public final class GossipRegistration implements Registration {
         change(before -> instance);
     }
 
-    /** Does the same as {@link #update}, without losing a change that another thread makes. */
+    /**
+     * Applies a function to the instance atomically, so that a concurrent change is not lost. Register this object again to publish the change.
+     */
     public synchronized void change(UnaryOperator<Instance> change) {
         current = checked(change.apply(current.instance()));
     }
 
     /**
-     * Sets what runs after each change through {@link #getMetadata}, on the thread that has made
-     * it. The registry calls this. Applications need not.
+     * Sets a callback that runs after each change made through {@link #getMetadata}, on the thread that made the change. This method is meant for the service registry rather than for applications.
      */
     @UnstableApi
     public void onMetadataChange(Runnable publisher) {

@@ -29,7 +29,7 @@ import java.util.function.Consumer;
 final class BridgeSecurity {
     private static final Logger log = BackgroundLog.getLogger(RunningBridge.class);
 
-    /** Time between two looks at the tokens and the certificate. */
+    /** The interval at which the token and certificate files are checked for changes. */
     private static final long RELOAD_SECONDS = 2;
 
     private final BridgeConfig config;
@@ -37,7 +37,7 @@ final class BridgeSecurity {
     private final @Nullable TlsFiles tls;
     private final AccessCheck closedPorts;
 
-    /** Reading a file may block, so the event loop does not do it. */
+    /** Reloads the files on a separate thread, because reading them could block the event loop. */
     private final ScheduledExecutorService fileReader =
             Executors.newSingleThreadScheduledExecutor(
                     new DefaultThreadFactory("gossip-bridge-tokens", true));
@@ -120,7 +120,7 @@ final class BridgeSecurity {
 
     /**
      * Names the APIs that other machines can use without a token, or returns empty if there are
-     * none. DNS is left out, because it has no tokens, so nobody could end that problem.
+     * none. DNS is left out, because it does not support tokens, so the problem could not be fixed.
      */
     Optional<String> openProblem() {
         List<String> open = new ArrayList<>();

@@ -52,10 +52,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class LinkNode implements AutoCloseable {
     private static final Logger log = BackgroundLog.getLogger(LinkNode.class);
 
-    /** Time between two looks at the state of each link. */
+    /** The interval at which the state of each link is updated. */
     private static final long TICK_MILLIS = 100;
 
-    /** Time between two looks at the key files. */
+    /** The interval at which the key files are checked for changes. */
     private static final long RELOAD_SECONDS = 1;
 
     /** Maximum time that {@link #close} waits for the event loop. */
@@ -139,8 +139,8 @@ public final class LinkNode implements AutoCloseable {
         keys.forEach(it -> it.reload(NodeAccess.inspect(node).config().security(), keys));
         context.weight().reload();
         if (tls != null && tls.reload()) {
-            // A link keeps its connection, which would outlive the trust in the other site's
-            // certificate.
+            // Close the open connections. They are long-lived, and would otherwise keep working
+            // with a certificate that is no longer trusted.
             loop.execute(
                     () ->
                             ServerPorts.channelsOf(loop).stream()
@@ -206,7 +206,7 @@ public final class LinkNode implements AutoCloseable {
     }
 
     /**
-     * Closes the port, and announces that the links are silent. The node keeps the imports, so that
+     * Closes the port, and announces that the links are disconnected. The node keeps the imports, so that
      * they outlive it. A second call does nothing.
      */
     @Override
@@ -215,7 +215,8 @@ public final class LinkNode implements AutoCloseable {
             return;
         }
         Optional.ofNullable(watch).ifPresent(Subscription::close);
-        fileReader.shutdown(); // an interrupt would look like a broken key file
+        // Do not interrupt the reader, because that would be reported as an unreadable key file.
+        fileReader.shutdown();
         loop.submit(() -> links.forEach(Link::stop))
                 .awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
         thread.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS)

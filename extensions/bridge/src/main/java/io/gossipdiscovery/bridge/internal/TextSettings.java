@@ -32,9 +32,9 @@ public final class TextSettings {
     private final UnaryOperator<String> values;
 
     /**
-     * Reads nothing yet.
+     * Creates a view of the settings, which are read on demand.
      *
-     * @param values returns the value for a name, or an empty string. A list has commas
+     * @param values returns the value for a name, or an empty string. List items are separated by commas
      */
     public TextSettings(UnaryOperator<String> values) {
         this.values = values;

@@ -45,7 +45,9 @@ final class LinkProperties {
         return PREFIX + (SiteSettings.LINK_NAMES.contains(setting) ? "links[*]." : "") + setting;
     }
 
-    /** Returns whether links are on, and any of their settings or a typo is there. */
+    /**
+     * Returns whether links are enabled and at least one link setting is present, even a misspelled one.
+     */
     boolean isSet() {
         return Binder.get(environment).bind(PREFIX + "enabled", Boolean.class).orElseGet(() -> true)
                 && (unknown().isPresent() || SiteSettings.isSet(site(), links()));
@@ -65,8 +67,7 @@ final class LinkProperties {
     }
 
     /**
-     * Reads the sources down to the first one that names a site. A profile then replaces the whole
-     * list, as always in Spring, and a variable can still set one value of a link.
+     * Reads the links from the property sources in order of precedence, stopping after the first source that names a site. A profile thus replaces the whole list, as usual in Spring, while an environment variable can still override a single value.
      */
     private List<Map<String, String>> links() {
         List<ConfigurationPropertySource> sources = new ArrayList<>();

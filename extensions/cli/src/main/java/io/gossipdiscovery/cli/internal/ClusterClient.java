@@ -23,7 +23,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Asks the nodes of a cluster. */
+/** Queries the nodes of a cluster on behalf of the commands. */
 public final class ClusterClient {
     /** The environment variable with the keys. */
     public static final String KEY_VARIABLE = "GOSSIP_DISCOVERY_SECURITY_KEY";
@@ -39,7 +39,7 @@ public final class ClusterClient {
     private final Set<Address> known = new LinkedHashSet<>();
 
     /**
-     * Asks no node yet.
+     * Creates a client without contacting any node.
      *
      * @throws IllegalArgumentException if a seed or a key is invalid
      */
@@ -74,7 +74,8 @@ public final class ClusterClient {
                 known.addAll(view.live());
                 return view;
             } catch (NoAnswerException e) {
-                // Most default ports refuse connections. Any other failure is more useful.
+                // Prefer to report any other failure over a refused connection, which is normal for
+                // most of the default ports.
                 if (failure == null || failure.isRefused() && !e.isRefused()) {
                     failure = e;
                 }

@@ -67,7 +67,9 @@ public record ClusterView(Address node, List<Member> members) {
         return replying(router.route(catalog, service)).isEmpty();
     }
 
-    /** Returns a text such as "orders: 2 of 6 here, 67 % of calls go to us", if calls leave. */
+    /**
+     * Returns a text such as "orders: 2 of 6 here, 67 % of calls go to west" if the service is failing over.
+     */
     public static Optional<String> failoverText(Catalog catalog, String service) {
         Route route = route(catalog, service);
         String how = route.isFallback() ? " as a last resort" : "";
@@ -155,7 +157,8 @@ public record ClusterView(Address node, List<Member> members) {
                                 .orElse("no calls leave this site"));
             }
             for (CatalogEntry entry : catalog.all(service)) {
-                // A site that falls silent is one change, and not one for each import.
+                // A disconnected site should appear as one change, rather than as one for each
+                // imported instance.
                 String status =
                         entry.site().isEmpty() ? status(entry) : text(entry.instance().status());
                 String version = entry.instance().version();

@@ -25,7 +25,9 @@ public final class DefaultPort {
                 .toList();
     }
 
-    /** Turns a seed in a form of the starter, or a host alone, into a form of the core. */
+    /**
+     * Converts a seed in the starter's syntax, or a host without a port, to the syntax of the core.
+     */
     public static String seed(String given) {
         String text = given.strip();
         if (text.startsWith("srv:") || text.startsWith("file:")) {

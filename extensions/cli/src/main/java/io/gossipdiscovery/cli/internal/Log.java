@@ -26,7 +26,9 @@ import java.time.temporal.ChronoUnit;
 public final class Log implements SLF4JServiceProvider {
     private static final String COMMANDS = "io.gossipdiscovery.cli.";
 
-    /** The lowest level of the node and the bridge. Null while the log is off. */
+    /**
+     * The minimum level for log messages of the node and the bridge, or null while logging is off.
+     */
     private static volatile @Nullable Level lowest;
 
     /** Shows what the commands log, and from this level on what the libraries log. */

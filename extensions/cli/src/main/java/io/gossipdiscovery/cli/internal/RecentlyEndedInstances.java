@@ -34,7 +34,9 @@ import java.util.TreeSet;
  * @param instances the latest first
  */
 public record RecentlyEndedInstances(List<EndedInstance> instances) {
-    /** Number of old nodes to ask. A node knows only the ends that happened while it ran. */
+    /**
+     * The number of long-running nodes to ask, since a node knows only about instances that ended while it was running.
+     */
     private static final int WITNESSES = 3;
 
     /** Asks the node of the view, and the nodes that have run longest. */
@@ -73,7 +75,9 @@ public record RecentlyEndedInstances(List<EndedInstance> instances) {
         return instance.key() + " " + ClusterView.address(instance);
     }
 
-    /** Prefers the later process, then the report that knows the cause, then the older witness. */
+    /**
+     * Chooses between two reports about an instance. It prefers the later process, then the report with a known cause, then the one from the older node.
+     */
     private static EndedInstance better(EndedInstance first, EndedInstance second) {
         if (!first.node().equals(second.node())) {
             return second.at().isAfter(first.at()) ? second : first;
@@ -124,7 +128,8 @@ public record RecentlyEndedInstances(List<EndedInstance> instances) {
      * @param report has lines that begin with a time of the reporting node's clock
      */
     public static MemberDetails only(EndedInstance ended, MemberDetails report) {
-        // Clocks differ, so a restart counts as the start or the end, whichever is nearer.
+        // The nodes' clocks differ, so a restart in the history is matched to the start or the end
+        // of this process, whichever is closer in time.
         Instant started = ended.node().started();
         Instant middle = started.plus(Duration.between(started, ended.at()).dividedBy(2));
         boolean isItsHistory = report.member().equals(ended.node());

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/** Rows with named columns, for people and as JSON. */
+/** A table with named columns that can be printed as aligned text or as JSON. */
 public final class Table {
     private final List<String> columns;
     private final List<List<Object>> rows = new ArrayList<>();

@@ -60,8 +60,7 @@ final class GossipNameResolver extends NameResolver {
      * Returns the name that TLS checks. It is the one that the caller has asked for. If it were the
      * instance's host, each member could answer for each service with its own certificate.
      *
-     * <p>The servers of {@code ledger--west} have the certificate of {@code ledger}. Only the text
-     * decides that, because members say which sites there are.
+     * <p>The servers of {@code ledger--west} have the certificate of {@code ledger}. The site suffix is recognized by its syntax alone, because any member could manipulate the list of known sites.
      */
     @Override
     public String getServiceAuthority() {
@@ -132,7 +131,9 @@ final class GossipNameResolver extends NameResolver {
         }
     }
 
-    /** A new watcher is called at once, so no change since the lookup is missed. */
+    /**
+     * Starts watching the catalog. A new watcher is called immediately, so no change since the lookup is missed.
+     */
     private void watch(GossipDiscovery node) {
         if (node != watched) {
             watched = node;
@@ -157,9 +158,7 @@ final class GossipNameResolver extends NameResolver {
     }
 
     /**
-     * While it has a connection, a policy ignores errors and empty lists. It would go on calling
-     * the last instance, even one that is out of service. So this changes the policy and at once
-     * changes it back, which gives the channel a new one without connections. Running calls go on.
+     * Makes the channel drop its connections without affecting running calls. A gRPC policy ignores errors and empty lists while it is connected, so it would keep calling the last instance. Switching to another policy and back gives the channel a fresh one.
      */
     private void dropConnections(Listener2 listener) {
         ConfigOrError other = args.getServiceConfigParser().parseServiceConfig(PICK_FIRST);

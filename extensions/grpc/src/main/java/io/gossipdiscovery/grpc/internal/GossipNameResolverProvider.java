@@ -43,7 +43,9 @@ public final class GossipNameResolverProvider extends NameResolverProvider {
         return true;
     }
 
-    /** The lowest, because the provider with the highest one gets all targets without a scheme. */
+    /**
+     * Returns the lowest priority, because gRPC uses the provider with the highest priority for all targets without a scheme.
+     */
     @Override
     protected int priority() {
         return 0;

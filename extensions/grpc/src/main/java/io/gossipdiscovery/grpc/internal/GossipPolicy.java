@@ -44,7 +44,7 @@ final class GossipPolicy extends LoadBalancer {
     private int needed = 1;
     private boolean isUpdating;
 
-    /** The node whose list of problems covers the callers, and the handles that end this. */
+    /** The node with which the callers are registered for problem reporting. */
     private @Nullable GossipDiscovery watchedBy;
 
     private List<Subscription> watches = List.of();
@@ -94,8 +94,7 @@ final class GossipPolicy extends LoadBalancer {
     }
 
     /**
-     * Lets the node of the channel report if most calls fail. A channel of another resolver has
-     * none.
+     * Registers the callers with the channel's node, so that it reports a problem if most calls fail. A channel with another resolver has no node.
      */
     private void reportToNode() {
         InstanceSource source = helper.getNameResolverArgs().getArg(InstanceSource.KEY);

@@ -40,7 +40,8 @@ public final class InstanceSource {
             Router router) {
         this.catalog = catalog;
         this.node = node;
-        // As a filter, so that an instance without gRPC does not displace a draining one with it.
+        // Filter in the router, so that a healthy instance without gRPC is not preferred to a
+        // draining one that has it.
         this.router = router.withInstancesWithoutPort().withFilter(it -> GrpcPort.of(it) > 0);
     }
 
@@ -63,7 +64,9 @@ public final class InstanceSource {
         return node.get();
     }
 
-    /** May block, and passes on the exceptions of filters. */
+    /**
+     * Returns the current route of a service. This may block, and propagates exceptions thrown by filters.
+     */
     Route route(String service) {
         return router.route(catalog.apply(service), service);
     }

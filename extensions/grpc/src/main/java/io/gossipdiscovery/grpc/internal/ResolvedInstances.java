@@ -19,11 +19,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Where the calls to a service go.
+ * The result of resolving a service for a gRPC channel.
  *
  * @param groups one for each instance that a policy without priorities should call
  * @param candidates the instances of all priorities, for our own policy
- * @param needed the number of instances below which standby instances stand in
+ * @param needed the number of instances below which standby instances receive part of the calls
  * @param problem why there are no groups; otherwise empty
  * @param isComplete false if a later lookup may find more, although the catalog stays the same
  */

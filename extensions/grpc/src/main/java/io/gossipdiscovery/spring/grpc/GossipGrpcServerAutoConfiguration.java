@@ -20,7 +20,8 @@ import org.springframework.grpc.server.lifecycle.GrpcServerLifecycle;
  *
  * @since 0.1.0
  */
-// Not after Spring Boot's configuration of the server: that would make it run earlier than usual.
+// This is deliberately not ordered after Spring Boot's gRPC server configuration, because that
+// would make Boot's configuration run earlier than usual.
 @AutoConfiguration(
         beforeName = "io.gossipdiscovery.spring.autoconfigure.GossipDiscoveryAutoConfiguration")
 @ConditionalOnClass({RegisteredServer.class, GrpcServerLifecycle.class})

@@ -42,7 +42,9 @@ final class RegisteredGrpcServer implements RegisteredServer, Ordered {
         return HIGHEST_PRECEDENCE;
     }
 
-    /** Reads the settings, because a gRPC server does not tell. No channel relies on the answer. */
+    /**
+     * Returns whether the server uses TLS according to the settings, because gRPC does not expose it. Channels do not rely on this value.
+     */
     private boolean hasTls() {
         Environment settings = context.getEnvironment();
         boolean hasBundle = settings.containsProperty("spring.grpc.server.ssl.bundle");

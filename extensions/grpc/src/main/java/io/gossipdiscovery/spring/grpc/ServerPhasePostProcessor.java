@@ -25,7 +25,8 @@ final class ServerPhasePostProcessor implements BeanPostProcessor {
         if (server.getClass() == GrpcServerLifecycle.class) {
             return new Moved(server);
         }
-        // A wrapper would hide the subclass from the beans that need it.
+        // A custom subclass is not wrapped, because beans that inject it by type would no longer
+        // find it.
         log.warn(
                 "The gRPC server '{}' may start after its registration, and stop while it still gets"
                         + " calls. Let {}.getPhase() return RegisteredServer.PHASE.",

@@ -99,9 +99,9 @@ final class GossipRegistryMerger implements RegistryMerger, SmartLifecycle, Auto
     }
 
     /**
-     * Returns the lists for one reader.
+     * Creates a cache of merged lists for one discovery client or load balancer.
      *
-     * @param kept how long the reader keeps an answer of the other registry
+     * @param kept how long the cache keeps an answer of the other registry
      */
     MergedListCache newLists(boolean prefersGossip, Duration kept) {
         isUsed = true;
@@ -109,7 +109,9 @@ final class GossipRegistryMerger implements RegistryMerger, SmartLifecycle, Auto
         return new MergedListCache(this, new InstanceListMerger(seen, prefersGossip), kept);
     }
 
-    /** Returns {@code orders} for the name with the own site, which no other registry knows. */
+    /**
+     * Removes the local site's suffix from a name such as {@code orders--east}, because other registries do not know it.
+     */
     String nameInOtherRegistry(String service) {
         Optional<String> home = node.catalog().home();
         return home.isPresent() && home.equals(ServiceName.parse(service).site())

@@ -24,10 +24,14 @@ final class InstanceLifetimes {
      */
     static final long NEW_NANOS = TimeUnit.MINUTES.toNanos(3);
 
-    /** Time that they may need to drop an instance that has crashed. Later, they are believed. */
+    /**
+     * The time that another registry and its caches may need to drop a crashed instance. If it is still listed after that, it is assumed to be running.
+     */
     static final long ENDED_NANOS = TimeUnit.MINUTES.toNanos(5);
 
-    /** An instance that is UP within this time after the start of this node has run before. */
+    /**
+     * An instance that is seen as UP within this time after this node started is assumed to be older than the node.
+     */
     private static final long JOIN_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /** Above this number of instances, those that have ended are forgotten early. */
@@ -39,13 +43,15 @@ final class InstanceLifetimes {
         }
     }
 
-    /** The time is that of the end if it has ended, else that of its appearance. */
+    /**
+     * What is known about one instance. {@code nanos} is the time at which it ended or, if it is still running, at which it appeared.
+     */
     private record Seen(boolean hasEnded, boolean wasThereBefore, long nanos) {}
 
     private final Map<Key, Seen> instances = new ConcurrentHashMap<>();
 
     /**
-     * Takes the current members.
+     * Records which instances have appeared or ended, given the current members.
      *
      * @param startNanos when this node began to look
      */

@@ -42,15 +42,19 @@ import java.util.stream.Stream;
  * <p>Thread-safe.
  */
 final class InstanceListMerger {
-    /** Number of ids in {@link #verdicts}. At the limit, the one that was not seen lately goes. */
+    /**
+     * Maximum number of ids in {@link #verdicts}. At the limit, the least recently used one is dropped.
+     */
     private static final int MAX_IDS = 10_000;
 
     /** What the other registry has last said about an instance. */
     private enum Verdict {
         LISTED,
-        /** It was listed, and is no longer. */
+        /** The other registry used to list the instance, but has removed it. */
         TAKEN_OUT,
-        /** It was never listed, although others were, and it is not new. */
+        /**
+         * The other registry lists other instances but has never listed this one, although it has had enough time.
+         */
         LEFT_OUT
     }
 
@@ -104,7 +108,8 @@ final class InstanceListMerger {
             long nowNanos) {
         SingleMerge merge = new SingleMerge(service, index, nowNanos);
         if (theirs != null) {
-            // The other registry may be a bridge, which lists what the route has.
+            // Skip instances of other sites. The other registry may be a bridge, which lists the
+            // same ones as the route.
             theirs.stream().filter(it -> !isRemote(it)).forEach(merge::addTheirs);
         }
         merge.addOurs(index.instances, theirs);
@@ -212,7 +217,7 @@ final class InstanceListMerger {
             if (all.isEmpty()) {
                 lastResort.forEach(it -> all.add(candidate(it, Priority.LAST_RESORT, inGossip)));
             }
-            // What is left are other sites, and instances that gossip has in doubt.
+            // The remaining entries are instances of other sites and gossip's last resorts.
             inGossip.forEach(
                     (entry, candidate) -> {
                         if (entry.site().isPresent()
@@ -305,8 +310,7 @@ final class InstanceListMerger {
         }
 
         /**
-         * Returns whether the route leaves an instance out for a reason that the other registry's
-         * word outweighs: only its gossip has failed, or it is still running its runners.
+         * Returns whether an instance that gossip leaves out may still be called if the other registry lists it. That is the case if only its gossip connection has failed, or if its application runners have not finished.
          */
         private boolean isOnlyInDoubt(CatalogEntry entry, boolean isSameProcess) {
             Route.Reason reason = index.route.leftOut().get(entry);

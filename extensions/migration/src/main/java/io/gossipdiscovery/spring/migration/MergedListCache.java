@@ -57,7 +57,7 @@ final class MergedListCache {
     private final long keptNanos;
 
     /**
-     * Only the load balancer keeps answers, and it has an object of this class for each service.
+     * The cached answers of the other registry by service. Only the load balancer caches them, and it has one cache per service.
      */
     private final Map<String, Answer> kept = new ConcurrentHashMap<>();
 

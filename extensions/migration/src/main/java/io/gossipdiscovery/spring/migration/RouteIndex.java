@@ -51,7 +51,9 @@ final class RouteIndex {
         byAddress.putIfAbsent(address(entry.instance().host(), entry.instance().port()), entry);
     }
 
-    /** Copies of one checkpoint have the same id, so the address decides among equal ids. */
+    /**
+     * Finds gossip's entry for an instance. Processes restored from the same checkpoint share an id, so ties are broken by address.
+     */
     @Nullable CatalogEntry of(ServiceInstance their) {
         String id = SharedInstanceId.of(their);
         CatalogEntry atAddress = byAddress.get(address(their.getHost(), their.getPort()));

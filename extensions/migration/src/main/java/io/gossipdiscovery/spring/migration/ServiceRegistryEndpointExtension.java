@@ -26,7 +26,9 @@ abstract class ServiceRegistryEndpointExtension {
         this.beans = beans;
     }
 
-    /** If the other registry cannot be reached, the status still changes in gossip. */
+    /**
+     * Sets the status in both registries. It changes in gossip even if the other registry cannot be reached.
+     */
     @WriteOperation
     public WebEndpointResponse<?> setStatus(String status) {
         WebEndpointResponse<?> response;
@@ -42,7 +44,9 @@ abstract class ServiceRegistryEndpointExtension {
         return response;
     }
 
-    /** UP ends the override: Consul has no other way to end it, and readiness must count again. */
+    /**
+     * Overrides the status in gossip. UP cancels the override, because Consul has no separate value for that and readiness must apply again.
+     */
     private void setInGossip(String status) {
         Registration ofEndpoint = beans.getBeanProvider(Registration.class).getIfUnique();
         if (ofEndpoint == null || ofEndpoint instanceof GossipRegistration) {

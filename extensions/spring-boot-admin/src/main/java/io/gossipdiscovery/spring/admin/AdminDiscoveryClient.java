@@ -33,7 +33,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What Spring Boot Admin sees: the answers of the application's discovery client, and also the sick
+ * What Spring Boot Admin sees: the answers of the application's discovery client, and also the unhealthy
  * and the crashed instances. Admin then checks their health itself, and notifies. Starting and
  * stopping instances are left out, because their health would cause a notification in each rollout.
  *
@@ -109,7 +109,8 @@ final class AdminDiscoveryClient implements DiscoveryClient, AutoCloseable {
                 .forEach(ids::add);
         for (ServiceInstance it : services.getOrDefault(service, List.of())) {
             if (!addresses.contains(address(it))) {
-                // If it is UP and registers elsewhere too, the primary client decides.
+                // For an UP instance that is also in another registry, the application's discovery
+                // client decides whether it is listed.
                 String id = metadata(it, RegistryMerger.ID_KEY);
                 if (id == null || it instanceof NotUp && !ids.contains(id)) {
                     all.add(it);
@@ -147,7 +148,9 @@ final class AdminDiscoveryClient implements DiscoveryClient, AutoCloseable {
         listedAddresses = addresses;
     }
 
-    /** An instance that starts in place of a crashed one stays, so Admin reports the recovery. */
+    /**
+     * Returns whether Admin should monitor an instance. A starting instance is included if it replaces a crashed one, so that Admin reports the recovery.
+     */
     private boolean isWatched(MonitoredInstances.Entry it, String address) {
         return it.hasCrashed()
                 || switch (it.instance().status()) {

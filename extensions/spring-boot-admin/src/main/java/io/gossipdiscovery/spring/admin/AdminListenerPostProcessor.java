@@ -30,7 +30,7 @@ final class AdminListenerPostProcessor implements BeanFactoryPostProcessor {
         }
     }
 
-    /** An application that was processed ahead of time has the argument already. */
+    /** Adds the client as a constructor argument, unless AOT processing has already added it. */
     private static void addClient(ConstructorArgumentValues arguments) {
         if (arguments.isEmpty()) {
             RootBeanDefinition client = new RootBeanDefinition(AdminDiscoveryClient.class);

@@ -44,7 +44,9 @@ final class BusEventCodec {
     private final JsonMapper json;
     private final ServiceMatcher self;
 
-    /** Read at the start, so that an event that sets properties cannot allow more. */
+    /**
+     * The event types that this application rejects. They are determined at startup, so that an event that sets properties cannot enable further types.
+     */
     private final Map<Class<?>, String> forbidden = new HashMap<>(SWITCHES);
 
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
@@ -72,7 +74,8 @@ final class BusEventCodec {
     byte[] write(RemoteApplicationEvent event) {
         try {
             return json.writeValueAsBytes(event);
-        } catch (Exception e) { // checked in Jackson 2
+        } catch (Exception e) {
+            // Jackson 2 throws a checked exception here.
             throw new IllegalArgumentException("Cannot write JSON: " + e.getMessage(), e);
         }
     }

@@ -55,7 +55,9 @@ final class GossipBusBridge implements BusBridge {
         }
     }
 
-    /** Receives the events of all members. They may take long, for example to refresh. */
+    /**
+     * Subscribes to the bus events of all members. Handling one may take a long time, for example for a context refresh.
+     */
     List<Subscription> subscribe(Messaging messaging) {
         EventQueue queue = messaging.newEventQueue("bus");
         queue.subscribe(destination, this::receive);

@@ -38,7 +38,9 @@ public @interface FakeInstance {
     /** Metadata, each entry as {@code name=value}. */
     String[] metadata() default {};
 
-    /** Number of the node that registers it, from 0. Default: the nodes take turns. */
+    /**
+     * The zero-based number of the node that registers the instance. By default, instances are assigned to the nodes by round robin.
+     */
     int node() default -1;
 
     /** Holds several {@link FakeInstance} annotations. The compiler adds it. */

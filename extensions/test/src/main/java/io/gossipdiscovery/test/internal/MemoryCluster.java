@@ -28,7 +28,9 @@ import java.util.stream.Stream;
 public final class MemoryCluster implements GossipTestCluster {
     private static final String HOST = "127.0.0.1";
 
-    /** Longer than the 30 s for which nodes wait for a member that seems to hang. */
+    /**
+     * The default time to wait for convergence. It exceeds the 30 s that nodes wait for a frozen member.
+     */
     private static final Duration CONVERGENCE_TIMEOUT = Duration.ofSeconds(60);
 
     private static final long POLL_NANOS = Duration.ofMillis(2).toNanos();

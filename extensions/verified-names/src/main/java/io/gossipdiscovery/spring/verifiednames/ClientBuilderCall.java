@@ -49,7 +49,9 @@ record ClientBuilderCall(Object builder, Method build, @Nullable Object[] settin
         return proxy.getProxy();
     }
 
-    /** In other libraries, TLS cannot be set after the application's customizers. */
+    /**
+     * Fails unless the HTTP library is one in which TLS can be configured after the application's customizers have run.
+     */
     void requireSupportedLibrary() {
         if (!is("Jdk") && !is("Reactor")) {
             throw ServiceCertificates.refusal(

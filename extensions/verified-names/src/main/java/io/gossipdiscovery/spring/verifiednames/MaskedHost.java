@@ -11,18 +11,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The host of an instance and the service that the caller asked for, written as one host name that
- * does not exist (RFC 6761, section 6.4). It gets from the load balancer to the last step of a
- * client in the URL, which is all that each client passes on.
+ * Encodes an instance's host and the requested service as a single host name that cannot be resolved (RFC 6761, section 6.4). This carries the service name from the load balancer to the code that opens the connection, because the URL is the only thing that every HTTP client passes along.
  */
 record MaskedHost(String service, String host) {
-    /** The random part keeps others from writing such a name, for example in a link. */
+    /**
+     * The suffix of masked host names. Its random part prevents an attacker from forging such a name, for example in a link.
+     */
     private static final String SUFFIX = "." + UUID.randomUUID() + ".needs-name-check.invalid";
 
     private static final Pattern IN_TEXT =
             Pattern.compile("[0-9a-f]++\\.((?:[0-9a-f]{2})++)" + Pattern.quote(SUFFIX));
 
-    /** Returns null for any other host. */
+    /** Decodes a masked host name, or returns null if the name is not masked. */
     static @Nullable MaskedHost parse(@Nullable String masked) {
         if (masked == null || !masked.endsWith(SUFFIX)) {
             return null;

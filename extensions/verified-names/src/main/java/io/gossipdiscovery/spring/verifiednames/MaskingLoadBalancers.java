@@ -89,7 +89,8 @@ final class MaskingLoadBalancers
         @Override
         @SuppressWarnings("rawtypes")
         public Mono<Response<ServiceInstance>> choose(Request request) {
-            // Spring Cloud's retry removes the previous instance from a list of real ones.
+            // Unmask the previous instance, because Spring Cloud's retry compares it with unmasked
+            // instances in order to exclude it.
             if (request != null
                     && request.getContext() instanceof RetryableRequestContext retry
                     && retry.getPreviousServiceInstance() instanceof MaskedInstance previous) {

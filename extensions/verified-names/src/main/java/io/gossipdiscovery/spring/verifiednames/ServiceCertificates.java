@@ -79,7 +79,9 @@ final class ServiceCertificates implements CallSecurity, SmartInitializingSingle
         return appliesTo(service) && !includes(allowPlaintext, service);
     }
 
-    /** The name {@code orders} includes {@code orders--west}, but not the other way around. */
+    /**
+     * Returns whether a list of names covers a service. {@code orders} covers {@code orders--west}, but not the other way around.
+     */
     private static boolean includes(List<String> names, String service) {
         String withoutSite = ServiceName.parse(service).service();
         return names.stream()
@@ -134,8 +136,7 @@ final class ServiceCertificates implements CallSecurity, SmartInitializingSingle
     }
 
     /**
-     * A call to {@code orders--west} also accepts the name of {@code orders}. Only the text decides
-     * that, because members say which sites there are.
+     * Returns the TLS configuration for a service. A call to {@code orders--west} also accepts a certificate for {@code orders}. The site suffix is recognized by its syntax alone, because any member could manipulate the list of known sites.
      */
     private ServiceTls tls(SslBundle bundle, String service) {
         String called = service.toLowerCase(Locale.ROOT);

@@ -72,7 +72,8 @@ final class ServiceTls extends X509ExtendedTrustManager {
         authorities.checkServerTrusted(chain, authType);
         Collection<List<?>> names = chain[0].getSubjectAlternativeNames();
         if (names == null || names.stream().noneMatch(this::matches)) {
-            // Without the server's names: the text of an exception decides about an ejection.
+            // Do not include the names from the server's certificate, because exception messages
+            // influence whether an instance is ejected.
             throw new CertificateException(
                     "The server's certificate lacks the name " + accepted.get(0));
         }

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * The last step of Feign.
+ * A Feign client that verifies the service name in the server's certificate for load-balanced requests.
  *
  * @param ordinary sends the requests that are not load-balanced
  */
@@ -30,13 +30,16 @@ record VerifyingFeignClient(Client ordinary, Function<String, Client> byService)
     private static final Set<String> LOAD_BALANCING_CLIENTS =
             Set.of(PACKAGE + "FeignBlockingLoadBalancerClient", RETRYING_CLIENT);
 
-    /** These have no settings that we would lose: timeouts come with each request. */
+    /**
+     * Feign's default clients, which can be replaced without losing settings because timeouts are passed with each request.
+     */
     private static final Set<String> DEFAULT_CLIENTS =
             Set.of("feign.Client$Default", "feign.DefaultClient");
 
     @Override
     public Response execute(Request request, Request.Options options) throws IOException {
-        // Feign allows URLs that are no URI. Those of the load balancer always are.
+        // Parse only masked URLs. Those are always valid URIs, whereas Feign also allows URLs that
+        // are not.
         URI url = MaskedHost.isIn(request.url()) ? URI.create(request.url()) : null;
         MaskedHost host = url == null ? null : MaskedHost.parse(url.getHost());
         if (url == null || host == null) {
@@ -60,7 +63,7 @@ record VerifyingFeignClient(Client ordinary, Function<String, Client> byService)
         return byService.apply(host.service()).execute(unmasked, withoutRedirects);
     }
 
-    /** Puts this client behind the one that asks the load balancer. */
+    /** Installs the verifying client as the delegate of Feign's load-balancing client. */
     record Installer(ListableBeanFactory beans) implements BeanPostProcessor {
         @Override
         public Object postProcessBeforeInitialization(Object bean, String name) {
@@ -123,7 +126,9 @@ record VerifyingFeignClient(Client ordinary, Function<String, Client> byService)
             return proxy.getProxy();
         }
 
-        /** The JDK shares a connection only among calls with the same socket factory. */
+        /**
+         * Creates the client for one service. It keeps a single socket factory, because the JDK reuses connections only among calls with the same factory.
+         */
         @SuppressWarnings("deprecation") // the Feign of Spring Boot 3 lacks its successor
         private static Client newClient(ServiceTls tls) {
             return new Client.Default(tls.newContext().getSocketFactory(), null);

@@ -26,7 +26,7 @@ import java.util.Objects;
 import java.util.function.Function;
 
 /**
- * The last step of the WebFlux gateway. It intercepts the gateway's routing filter, which still
+ * Verifies the service name in the server's certificate for load-balanced requests of the WebFlux gateway. It intercepts the gateway's routing filter, which still
  * sends the requests that are not load-balanced.
  *
  * @param byService returns the routing filter whose client accepts only the given service
@@ -46,7 +46,8 @@ record VerifyingRoutingFilter(Function<String, NettyRoutingFilter> byService)
         if (host == null) {
             return call.proceed();
         }
-        // The filter reads the URL at once. If the real one stayed, a retry would go unchecked.
+        // Expose the real URL only while the filter reads it. If it stayed in the attributes, a
+        // retry would bypass the verification.
         exchange.getAttributes().put(GATEWAY_REQUEST_URL_ATTR, host.unmask(url));
         try {
             return byService.apply(host.service()).filter(exchange, chain);

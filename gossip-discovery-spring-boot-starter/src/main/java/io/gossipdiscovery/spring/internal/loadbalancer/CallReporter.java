@@ -84,8 +84,8 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
                         service.service(), loadBalancers, this, request, instance),
                 service.targetOf(instance));
         if (isWebSocket(request)) {
-            // This long-lived call ends only when the user disconnects, and a gateway does not
-            // report a failure to connect. Check the connection instead of tracking the call.
+            // A WebSocket ends only when the user disconnects, and a gateway does not report a
+            // failure to connect. Check the connection instead of tracking the call.
             caller.requestCheck(instance, now);
         } else {
             running.put(request, caller.start(instance, now));

@@ -24,7 +24,7 @@ public record Party(
         return new Party(address, "", ServicePatterns.ALL, true);
     }
 
-    /** Returns whether this is the name of a token's party. */
+    /** Returns whether a party name identifies a token rather than an IP address. */
     public static boolean isToken(String name) {
         return name.startsWith(TOKEN_PREFIX);
     }

@@ -120,8 +120,8 @@ public final class TlsFiles {
                     SslContextBuilder.forClient()
                             .keyManager(stream(pem.certificate), stream(pem.key));
             if (pem.authorities.isPresent()) {
-                // A load balancer's health check has no certificate. Each poll is checked with
-                // peerHasName.
+                // Client certificates are optional, because a load balancer's health check has
+                // none. Polls are verified separately with peerHasName.
                 server.trustManager(stream(pem.authorities.get())).clientAuth(ClientAuth.OPTIONAL);
                 client.trustManager(stream(pem.authorities.get()));
             }
@@ -139,8 +139,7 @@ public final class TlsFiles {
     }
 
     /**
-     * A renewal may write the two files one after the other. Until both are new, every handshake
-     * would fail.
+     * Checks that the private key matches the certificate. A renewal may write the two files one after the other, and a mismatched pair would fail every handshake.
      */
     private static void checkKeyFits(Pem pem) throws GeneralSecurityException {
         PublicKey publicKey =

@@ -40,7 +40,9 @@ public final class Tokens {
 
     private final SecretFile file;
 
-    /** By the hash of the token, so that the time of a lookup tells nothing about a token. */
+    /**
+     * The parties, keyed by the hash of their token so that lookup times reveal nothing about the tokens.
+     */
     private volatile Map<String, Party> byHash;
 
     private String contents;
@@ -135,7 +137,8 @@ public final class Tokens {
         if (!parts.matches()) {
             throw wrongLine(line, "must be 'TOKEN read' or 'TOKEN register orders,stock-*'.");
         }
-        // The name is public, so the hash of a weak token would let readers search for it offline.
+        // The party name is public, so it must not contain the hash of a weak token, which could be
+        // cracked offline.
         String name = Party.TOKEN_PREFIX + hash(isWeak(token) ? rights : token).substring(0, 8);
         ServicePatterns services =
                 parts.group(1) == null
@@ -144,7 +147,9 @@ public final class Tokens {
         return new Party(name, hash(token), services, parts.group(2) != null);
     }
 
-    /** Does not quote the line, because it has a token. */
+    /**
+     * Creates the error for an invalid line, without quoting the line because it contains a token.
+     */
     private static BridgeSettingException wrongLine(int index, String problem) {
         return new BridgeSettingException("Line " + (index + 1) + " of {token-file} " + problem);
     }

@@ -28,7 +28,9 @@ public final class BridgeConfig {
 
     private final Values values;
 
-    /** The settings of a copy, which change only before it is made. */
+    /**
+     * The mutable values behind a configuration. They are modified only while a new copy is being built.
+     */
     private static final class Values implements Cloneable {
         Map<Api, InetSocketAddress> ports = Map.of();
         Set<Api> open = Set.of();
@@ -148,7 +150,7 @@ public final class BridgeConfig {
         return with(it -> it.datacenter = lower);
     }
 
-    /** Sets the end of the names in DNS. The default is {@code consul}. */
+    /** Sets the DNS domain under which services are listed. The default is {@code consul}. */
     public BridgeConfig withDomain(String name) {
         String lower = name.toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
         if (lower.length() > 100
@@ -204,7 +206,7 @@ public final class BridgeConfig {
         return values.datacenter != null;
     }
 
-    /** Returns the end of the names in DNS, in lower case and without a last dot. */
+    /** Returns the DNS domain in lower case, without a trailing dot. */
     public String domain() {
         return values.domain;
     }

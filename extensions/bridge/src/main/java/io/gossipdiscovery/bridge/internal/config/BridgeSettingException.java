@@ -8,7 +8,9 @@ import java.util.regex.Pattern;
 public final class BridgeSettingException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 
-    /** The word {@code service} in braces is no setting, but part of a site's address. */
+    /**
+     * Matches a setting name in braces. The word {@code service} is excluded, because it is a placeholder in the address of an ingress.
+     */
     private static final Pattern SETTING = Pattern.compile("\\{(?!service})([a-z-]+)}");
 
     /** The message, with the name of each setting in braces. */
@@ -25,9 +27,9 @@ public final class BridgeSettingException extends IllegalArgumentException {
     }
 
     /**
-     * Returns the message with the names that the user knows.
+     * Returns the message with the settings spelled as the user has configured them.
      *
-     * @param rename makes, for example, {@code --token-file} of {@code token-file}
+     * @param rename converts a setting name, for example from {@code token-file} to {@code --token-file}
      */
     public String getMessage(UnaryOperator<String> rename) {
         return format(template, rename);

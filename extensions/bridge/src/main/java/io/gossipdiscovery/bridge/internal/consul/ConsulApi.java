@@ -196,7 +196,7 @@ public final class ConsulApi implements RequestHandler {
         }
     }
 
-    /** Finds a route without a name. */
+    /** Resolves a request whose path has no name parameter. */
     private Read read(Request request) {
         ConsulJson json = json();
         String self = context.node().self().address().toString();
@@ -219,7 +219,7 @@ public final class ConsulApi implements RequestHandler {
         };
     }
 
-    /** Finds a route that ends with a name. */
+    /** Resolves a request whose path ends in a name parameter, such as a service. */
     private Read read(Request request, String name) {
         ConsulJson json = json();
         return switch (route(request)) {

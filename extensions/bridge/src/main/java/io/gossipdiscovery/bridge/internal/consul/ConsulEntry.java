@@ -34,7 +34,8 @@ record ConsulEntry(
      * remote ones that get none, because some clients call critical instances.
      */
     static List<ConsulEntry> list(String service, Route route, ServiceAliases tags) {
-        // A process and its successor can be listed together. Traefik would mix up their checks.
+        // Make the ids unique. A restarted process can be listed together with its predecessor, and
+        // Traefik would mix up their health checks.
         Map<List<String>, ConsulEntry> all = new LinkedHashMap<>();
         route.entries().forEach(it -> of(service, it, tags, null).addTo(all));
         route.leftOut()
@@ -62,7 +63,9 @@ record ConsulEntry(
         return new ConsulEntry(instance.service(), instance, tags, site, leftOut);
     }
 
-    /** Consul's ids are unique within a node, so another port with the same id gets a new one. */
+    /**
+     * Adds this entry to the map. Consul requires ids to be unique within a node, so an entry with the same id but another port gets a new id.
+     */
     private void addTo(Map<List<String>, ConsulEntry> all) {
         ConsulEntry first = all.putIfAbsent(List.of(node(), instance.id()), this);
         if (first != null && first.instance.port() != instance.port()) {

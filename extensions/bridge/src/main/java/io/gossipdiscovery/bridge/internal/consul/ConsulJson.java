@@ -83,8 +83,7 @@ record ConsulJson(String datacenter) {
     }
 
     /**
-     * Returns the check of an instance. It has all that Traefik uses, because Traefik reads the
-     * services again only if the checks differ.
+     * Returns the health check of an instance. It includes every value that Traefik uses, because Traefik reloads the services only when a check changes.
      */
     JsonObject check(ConsulEntry entry) {
         Route.Reason reason = entry.leftOut();

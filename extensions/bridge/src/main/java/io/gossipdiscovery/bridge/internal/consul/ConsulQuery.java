@@ -72,7 +72,8 @@ record ConsulQuery(long index, Duration maxWait, Set<String> tags, boolean onlyP
         for (String asked : request.query().getOrDefault("dc", List.of())) {
             String site = asked.isEmpty() ? "" : datacenters.siteOf(asked.toLowerCase(Locale.ROOT));
             if (site == null) {
-                throw new HttpStatusException(500, "No path to datacenter"); // clients know Consul's words
+                // Use Consul's exact message, because clients recognize it.
+                throw new HttpStatusException(500, "No path to datacenter");
             }
             first = first.isEmpty() ? site : first;
         }

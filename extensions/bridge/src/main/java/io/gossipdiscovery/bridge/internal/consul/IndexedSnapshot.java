@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** The instances of one service or of all at one index, and the answers that were made of them. */
+/**
+ * The instances of one service, or of all services, at one Consul index, together with the cached responses for them.
+ */
 final class IndexedSnapshot {
     /** Maximum number of kept answers. At the limit, the least recently used one is dropped. */
     private static final int MAX_ANSWERS = 4;

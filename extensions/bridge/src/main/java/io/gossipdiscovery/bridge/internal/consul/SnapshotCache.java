@@ -30,8 +30,7 @@ import java.util.TreeMap;
  */
 final class SnapshotCache {
     /**
-     * Stands for all listed services. With a site at its end, it stands for all of that site. No
-     * service has such a name.
+     * The snapshot name that stands for all services, which no real service can have. With a site suffix, it stands for all services of that site.
      */
     static final String ALL = "";
 
@@ -43,7 +42,9 @@ final class SnapshotCache {
 
     private static final int BRIDGE_BITS = 10;
 
-    /** {@code lists} has the names of the snapshots of all services that include this one. */
+    /**
+     * The cached state of one service. {@code lists} names the all-services snapshots that include it.
+     */
     private record Service(Route route, IndexedSnapshot snapshot, Set<String> lists) {}
 
     private record Source(String name, Route route, Set<String> lists) {}
@@ -112,7 +113,9 @@ final class SnapshotCache {
         return changed;
     }
 
-    /** Returns each name that a client can ask for: also the unlisted ones, and those with home. */
+    /**
+     * Returns every name that a client can look up, including unlisted imports and names with the local site as their suffix.
+     */
     private List<Source> sources(Catalog catalog, Optional<String> home) {
         List<Source> all = new ArrayList<>();
         Set<String> listed = new LinkedHashSet<>(catalog.services());

@@ -43,7 +43,7 @@ import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 
-/** Makes the answer to a DNS packet. Never asks another server for a client. */
+/** Builds the responses to DNS queries. Queries are never forwarded to another server. */
 public final class DnsAnswers {
     private static final long TTL_SECONDS = 1;
 
@@ -53,18 +53,21 @@ public final class DnsAnswers {
     /** The bytes of a record before its data, if its name points to an earlier one. */
     private static final int RECORD_BYTES = 12;
 
-    /** The SRV weight of one instance beside an ingress. HAProxy divides weights by this number. */
+    /**
+     * The SRV weight of a single instance when it is listed together with an ingress. HAProxy divides weights by this number.
+     */
     private static final int WEIGHT_UNIT = 256;
 
     private static final int MAX_WEIGHT = 65_535;
 
-    /** The way of a query, and the maximum size of its answer. Further records are left out. */
+    /**
+     * How a query arrived, which determines the maximum size of the response. Records that do not fit are omitted.
+     */
     public enum Transport {
-        /** Needs no fragments, and gives little to somebody who forges the sender's address. */
+        /** Ordinary UDP. The size avoids IP fragmentation and limits amplification attacks. */
         UDP(1232),
         /**
-         * For an address that has got many bytes lately. The answer tells a real client to ask by
-         * TCP.
+         * UDP from an address that has exceeded its rate limit. It gets a truncated response, which makes a real client retry over TCP.
          */
         UDP_RATE_LIMITED(0),
         /** The size that HAProxy's usual configuration for Consul asks for. */
@@ -164,7 +167,8 @@ public final class DnsAnswers {
             answer.getHeader().setRcode(fill(answer, maxBytes));
         }
         if (transport == Transport.TCP) {
-            answer.getHeader().unsetFlag(Flags.TC); // the client has no better way to ask
+            // Clear the truncation flag, because a retry could not get a larger response.
+            answer.getHeader().unsetFlag(Flags.TC);
         }
         return answer.toWire();
     }
@@ -270,7 +274,9 @@ public final class DnsAnswers {
         return all;
     }
 
-    /** Adds as many records as fit. dnsjava would send all or none, but HAProxy uses a part. */
+    /**
+     * Adds as many records as fit. dnsjava would drop the whole record set if it is too large, but HAProxy can use a partial one.
+     */
     private void addInstances(
             Message answer, Map<InetSocketAddress, Integer> instances, int maxBytes) {
         Name name = answer.getQuestion().getName();
@@ -311,7 +317,7 @@ public final class DnsAnswers {
                 targets.add(record(srv.getTarget(), address));
             }
         }
-        // A client asks for the addresses that do not fit, so the answer is complete without them.
+        // The address records are optional, because a client looks up any that do not fit.
         for (Record target : targets) {
             int nameBytes = target.getName().length() - domain.length();
             room -= nameBytes + RECORD_BYTES + target.rdataToWireCanonical().length;

@@ -77,8 +77,7 @@ public final class DnsServer {
     private final FairLimit<Channel> unsentBytes;
 
     /**
-     * An address may use a quarter of the bridge's time, and a second at once. Further queries are
-     * dropped.
+     * Limits each client address to a quarter of the bridge's processing time, with a burst of one second. Further queries are dropped.
      */
     private final RateLimit workNanos = new RateLimit(250_000_000, 1_000_000_000);
 
@@ -159,7 +158,8 @@ public final class DnsServer {
 
     /** Returns null if the query gets no answer. */
     private byte @Nullable [] answer(InetAddress client, ByteBuf query, Transport transport) {
-        // Forged UDP packets must not use up the time that their victim has for TCP.
+        // Account for UDP and TCP separately, so that spoofed UDP packets cannot use up their
+        // victim's TCP allowance.
         Object account = List.of(client, transport == Transport.TCP);
         long startNanos = System.nanoTime();
         if (workNanos.isExceeded(account, startNanos)) {
@@ -224,7 +224,8 @@ public final class DnsServer {
                                     .writeShort(answer.length)
                                     .writeBytes(answer));
             if (!written.isDone()) {
-                int bytes = Math.max(answer.length, READ_BYTES); // a small one needs memory, too
+                // Charge a minimum size, because even a small response occupies memory.
+                int bytes = Math.max(answer.length, READ_BYTES);
                 addUnsent(bytes);
                 written.addListener(done -> addUnsent(-bytes));
             }

@@ -48,13 +48,13 @@ final class DnsZone {
         datacenters = new Datacenters(config);
     }
 
-    /** Call it after each change of the catalog. */
+    /** Updates the zone. Must be called after each change of the catalog. */
     void update(Catalog catalog) {
         datacenters.update(catalog);
         tags.update(catalog);
     }
 
-    /** What a name stands for. */
+    /** The result of looking up a DNS name. */
     sealed interface Found {}
 
     /** The instances that get calls. Not empty. */
@@ -65,12 +65,14 @@ final class DnsZone {
 
     /** A name without records. */
     enum Nothing implements Found {
-        /** Longer names end with it. NXDOMAIN would deny these, too (RFC 8020). */
+        /**
+         * The name has no records, but names below it exist. NXDOMAIN would deny those as well (RFC 8020).
+         */
         PARENT,
         UNKNOWN
     }
 
-    /** Takes the labels before the domain, in lower case. */
+    /** Looks up a name, given as its lower-case labels without the domain. */
     Found find(List<String> name) {
         update(node.catalog());
         String asked = siteAtEnd(name);

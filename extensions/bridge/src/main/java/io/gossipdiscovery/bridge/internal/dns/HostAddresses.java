@@ -114,8 +114,8 @@ final class HostAddresses implements AutoCloseable {
             try {
                 address = resolver.find(name);
             } catch (UnknownHostException e) {
-                // The last address stays: the instance is still listed, and the resolver may be
-                // down.
+                // Keep the last known address, because the instance is still listed and the
+                // resolver may just be down.
             } finally {
                 isAsked = false;
             }

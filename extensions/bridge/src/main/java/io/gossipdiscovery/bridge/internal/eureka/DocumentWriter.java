@@ -145,7 +145,8 @@ interface DocumentWriter {
         public void text(String name, String value) throws XMLStreamException {
             char[] chars = value.toCharArray();
             for (int i = 0; i < chars.length; i++) {
-                // One character that XML does not allow would cost a client the whole list.
+                // Replace characters that XML forbids, because a single one would make the whole
+                // list unreadable.
                 boolean isControl = chars[i] < ' ' && "\t\n\r".indexOf(chars[i]) < 0;
                 chars[i] = isControl || chars[i] > 0xfffd ? 0xfffd : chars[i];
             }

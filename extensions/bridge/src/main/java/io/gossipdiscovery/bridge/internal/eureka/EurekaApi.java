@@ -178,7 +178,9 @@ public final class EurekaApi implements RequestHandler {
 
     private Response read(Request request, List<String> path) {
         if (request.header("User-Agent").equals(EurekaServerClient.USER_AGENT)) {
-            return Response.empty(204); // a copy from a bridge would renew leases for ever
+            // Return no data to another bridge. If bridges copied from each other, they would renew
+            // the leases forever.
+            return Response.empty(204);
         }
         startup.checkReady();
         EurekaResponseWriter format = EurekaResponseWriter.of(request);
@@ -206,7 +208,9 @@ public final class EurekaApi implements RequestHandler {
         return found == null ? notFound() : new EurekaResponseWriter(format.isJson(), false).instance(found);
     }
 
-    /** Has no body, because Spring's client would try to read it as an instance. */
+    /**
+     * Returns a 404 response without a body, because Spring's client would try to parse a body as an instance.
+     */
     private static Response notFound() {
         return Response.empty(404);
     }
@@ -280,7 +284,8 @@ public final class EurekaApi implements RequestHandler {
         heard(lease, request);
         String party = request.party().name();
         if (Party.isToken(party) && !party.equals(InstanceQuota.partyOf(lease.instance()))) {
-            // The client has moved to this token, so removing its earlier one must not remove it.
+            // The client now uses a different token. Record the new owner, so that revoking the old
+            // token does not remove the registration.
             registry.change(
                     EurekaRegistration.unpack(lease.instance()).with(EurekaField.OWNER, party));
         }
@@ -300,11 +305,15 @@ public final class EurekaApi implements RequestHandler {
             return OK;
         }
         Response notFound = notRegistered(key);
-        node.held().withdraw(key); // other nodes may list it from before this bridge's start
+        // Withdraw the instance anyway, because other nodes may still list it from before this
+        // bridge started.
+        node.held().withdraw(key);
         return notFound;
     }
 
-    /** Without its override, an instance is UNKNOWN. Then its client must register again. */
+    /**
+     * Sets or removes a status override. After a removal the status is UNKNOWN, which makes the client register again.
+     */
     private Response changeStatus(Request request, Instance.Key key) {
         boolean isSet = request.method().equals("PUT");
         String value = request.parameter("value");
@@ -316,7 +325,8 @@ public final class EurekaApi implements RequestHandler {
         if (known == null) {
             return notRegistered(key);
         }
-        // Only the application's own client sends this parameter. It changes the member, too.
+        // Only the application's own Eureka client sends this parameter, and that application also
+        // updates its status in gossip.
         if (registry.findMember(key) != null && request.parameter("lastDirtyTimestamp") == null) {
             throw belongsToMember();
         }
@@ -339,7 +349,8 @@ public final class EurekaApi implements RequestHandler {
         }
         Map<String, String> more = new HashMap<>();
         request.query().forEach((name, values) -> more.put(name, values.get(0)));
-        more.remove("token"); // it would be shown to everybody
+        // Never store the token as metadata, where every client could read it.
+        more.remove("token");
         EurekaRegistration changed =
                 RegistrationReader.withMetadata(known, more, request.party().maySetTags());
         registry.requireRoom(changed);

@@ -36,14 +36,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Answers the requests that read, and keeps the answers until the catalog changes. */
+/** Answers Eureka's read requests, and caches the responses until the catalog changes. */
 final class EurekaResponseCache {
     /** Maximum size of the kept answers. At the limit, all are dropped. */
     private static final int MAX_KEPT_BYTES = 8 << 20;
 
     /**
-     * Answers are kept in spite of changes for this multiple of the time that they took to write.
-     * So a large catalog that changes all the time leaves the thread free for heartbeats.
+     * Cached responses stay valid, even if the catalog changes, for this multiple of the time it took to build them. This leaves time for heartbeats when a large catalog changes constantly.
      */
     private static final int REST_FACTOR = 5;
 
@@ -69,7 +68,9 @@ final class EurekaResponseCache {
     private long sinceNanos;
     private long workNanos;
 
-    /** Changes with the contents, and differs between bridges. */
+    /**
+     * A version number of the cached list. It starts at a random value, so that it differs between bridges.
+     */
     private long edition = ThreadLocalRandom.current().nextLong();
 
     EurekaResponseCache(GossipDiscovery node, HostNameCache names) {
@@ -82,7 +83,7 @@ final class EurekaResponseCache {
         return new ServiceAliases(it -> EurekaRegistration.unpack(it).vips(field));
     }
 
-    /** Call it after each change of the catalog. */
+    /** Records the latest catalog. Must be called after each change. */
     void remember(Catalog latest) {
         vips.values().forEach(it -> it.update(latest));
     }
@@ -162,8 +163,7 @@ final class EurekaResponseCache {
     }
 
     /**
-     * Takes the latest catalog. Call it regularly, because a client of another bridge may ask for
-     * the delta at any time.
+     * Brings the cache up to date with the latest catalog. Call it regularly, because a client that switches over from another bridge may ask for the delta at any time.
      */
     void refresh() {
         long start = System.nanoTime();
@@ -283,8 +283,8 @@ final class EurekaResponseCache {
         if (entry.site().isEmpty()) {
             return it;
         }
-        // With the VIP addresses of its own site, an import would get calls that are meant for
-        // here.
+        // Replace the VIP addresses of an imported instance. With its original ones, it would get
+        // calls that are meant for local instances.
         EurekaRegistration remote = it;
         for (Map.Entry<EurekaField, ServiceAliases> field : vips.entrySet()) {
             List<String> inherited = field.getValue().of(service, entry);

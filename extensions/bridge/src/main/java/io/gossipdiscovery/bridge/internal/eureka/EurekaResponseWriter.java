@@ -142,7 +142,8 @@ public record EurekaResponseWriter(boolean isJson, boolean isGzipped) {
         dataCenter(out, it);
         lease(out, it);
         Map<String, String> shown = metadataOf(it);
-        shown.remove(Instance.PROBE); // the bridge may have added it for the other nodes
+        // Hide this entry from Eureka clients, because the bridge may have added it itself.
+        shown.remove(Instance.PROBE);
         metadata(out, shown);
         for (Map.Entry<EurekaField, String> field : RegistrationReader.TEXTS.entrySet()) {
             if (!it.get(field.getKey()).isEmpty()) {
@@ -156,7 +157,7 @@ public record EurekaResponseWriter(boolean isJson, boolean isGzipped) {
         out.end();
     }
 
-    /** Writes 0 for the times, which bridges do not share. */
+    /** Writes the lease information. The timestamps are 0, because bridges do not share them. */
     private static void lease(DocumentWriter out, EurekaRegistration it)
             throws IOException, XMLStreamException {
         out.begin("leaseInfo");
@@ -204,7 +205,7 @@ public record EurekaResponseWriter(boolean isJson, boolean isGzipped) {
                         .forEach(key -> texts.put(key, object.get(key).getAsString()));
             }
         } catch (JsonParseException e) {
-            // Another member has written it.
+            // Ignore malformed JSON, which another member may have written.
         }
         return texts;
     }

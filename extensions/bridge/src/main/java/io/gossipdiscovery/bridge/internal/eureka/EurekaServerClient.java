@@ -28,7 +28,7 @@ import java.util.zip.GZIPInputStream;
 
 /** Reads the instances of a Eureka server. Blocks. */
 record EurekaServerClient(URI uri) {
-    /** Tells a bridge that another one asks. */
+    /** The user agent by which a bridge recognizes a request from another bridge. */
     static final String USER_AGENT = "gossip-discovery-bridge";
 
     /** Maximum time to connect, and between two parts of the answer. */
@@ -38,8 +38,7 @@ record EurekaServerClient(URI uri) {
     private static final int MAX_BYTES = 16 << 20;
 
     /**
-     * Maximum size of one instance in the list, whose tree needs much more memory. A larger one is
-     * a failure.
+     * Maximum size of one instance in the response, because its parsed JSON tree needs far more memory. A larger instance fails the request.
      */
     private static final int MAX_INSTANCE_BYTES = 256 << 10;
 
@@ -92,7 +91,9 @@ record EurekaServerClient(URI uri) {
         }
     }
 
-    /** Builds the tree of one instance at a time, because that of all needs much memory. */
+    /**
+     * Parses the response one instance at a time, because a JSON tree of the whole list would need too much memory.
+     */
     private static Copy parse(LimitedInput body) throws IOException {
         Copy copy = new Copy(new ArrayList<>(), new TreeSet<>());
         DoubleAdder size = new DoubleAdder();
@@ -113,7 +114,9 @@ record EurekaServerClient(URI uri) {
                 "its answer is not Eureka's list in JSON, or has more than 16 MiB, or more than 256 KiB for one instance");
     }
 
-    /** Reads one field of an object, and returns whether it has it. A list of one may be bare. */
+    /**
+     * Reads each element of the named field of a JSON object, and returns whether the field exists. A single element may appear without an array.
+     */
     private static boolean each(JsonReader in, String name, Reading element) throws IOException {
         boolean isFound = false;
         in.beginObject();

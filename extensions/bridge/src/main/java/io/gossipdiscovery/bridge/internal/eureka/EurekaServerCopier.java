@@ -35,7 +35,9 @@ import java.util.function.Predicate;
 final class EurekaServerCopier {
     private static final long INTERVAL_SECONDS = 5;
 
-    /** Time between two looks at whether the node has joined, or the catalog has the copy. */
+    /**
+     * The polling interval while waiting for the node to join, or for the copied instances to appear in the catalog.
+     */
     private static final long POLL_MILLIS = 20;
 
     private static final Logger log = BackgroundLog.getLogger(EurekaServerCopier.class);

@@ -24,7 +24,9 @@ final class RecentChanges {
     /** An instance in the list, with the name and the status under which it is listed. */
     record Listed(String service, CatalogEntry entry, InstanceStatus status) {
 
-        /** Includes the address, by which some clients identify an instance. */
+        /**
+         * Returns the identity of this entry. It includes the address, because some clients identify instances by it.
+         */
         private List<Object> key() {
             Instance it = entry.instance();
             return List.of(service, it.key(), it.host(), it.port());
@@ -42,10 +44,12 @@ final class RecentChanges {
 
     private final Map<Object, Change> deleted = new LinkedHashMap<>();
 
-    /** At the limit, the party with the most deletions loses its oldest one. */
+    /**
+     * Limits the number of remembered deletions. At the limit, the oldest deletion of the party with the most is dropped.
+     */
     private final FairLimit<Object> deletions = new FairLimit<>(InstanceQuota.TOTAL, deleted::remove);
 
-    /** Takes the latest list. */
+    /** Compares the current list with the previous one and records the changes. */
     void update(List<Listed> all, long nowNanos) {
         Map<Object, Change> earlier = present;
         present = new LinkedHashMap<>();

@@ -23,7 +23,9 @@ final class RefusalLog {
 
     private final Map<String, Boolean> logged = new LruMap<>(MAX_REMEMBERED);
 
-    /** A party that invents names causes 100 lines at once, and then one a minute. */
+    /**
+     * Limits the log lines for each party to a burst of 100 and then one per minute, in case it keeps inventing application names.
+     */
     private final RateLimit lines = new RateLimit(1.0 / 60, 100);
 
     void refused(String party, String service, HttpStatusException refusal, long nowNanos) {

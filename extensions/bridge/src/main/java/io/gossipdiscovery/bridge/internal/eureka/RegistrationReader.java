@@ -21,7 +21,7 @@ import java.util.TreeMap;
  * the reason if it is wrong.
  */
 public final class RegistrationReader {
-    /** The fields that are only a text, and Eureka's names for them. */
+    /** The plain string fields, with their names in Eureka's JSON. */
     static final Map<EurekaField, String> TEXTS =
             new EnumMap<>(
                     Map.of(
@@ -34,7 +34,9 @@ public final class RegistrationReader {
                             EurekaField.GROUP, "appGroupName",
                             EurekaField.ASG, "asgName"));
 
-    /** The metadata entries that an instance gets. Only Eureka's clients see further ones. */
+    /**
+     * The maximum number of metadata entries that are copied to the instance. Further entries are visible only to Eureka clients.
+     */
     private static final int MAX_SHARED_ENTRIES = 250;
 
     private RegistrationReader() {}
@@ -103,7 +105,8 @@ public final class RegistrationReader {
         try {
             instance = Instance.of(key.service(), key.id(), host, 0);
         } catch (IllegalArgumentException e) {
-            // A resolver may read an odd name, such as a number, as any address.
+            // Use the IP address instead of an invalid host name, such as a number, which a
+            // resolver might interpret as any address.
             instance = Instance.of(key.service(), key.id(), required(json, "ipAddr"), 0);
         }
         fields.put(EurekaField.ORIGINAL_APP, app.equalsIgnoreCase(key.service()) ? "" : app);
@@ -123,7 +126,8 @@ public final class RegistrationReader {
             EurekaRegistration registration, Map<String, String> more, boolean maySetTags) {
         Map<String, String> all = EurekaResponseWriter.metadataOf(registration);
         all.putAll(more);
-        all.remove("@class"); // Java's mark of an empty map
+        // Eureka's Java client sends this entry for an empty map.
+        all.remove("@class");
         Map<String, String> shared = new TreeMap<>();
         JsonObject others = new JsonObject();
         all.forEach(
@@ -202,7 +206,7 @@ public final class RegistrationReader {
         return text;
     }
 
-    /** Takes a number or a boolean as a text, as Eureka does. */
+    /** Reads a string field. As in Eureka, a number or a boolean is converted to a string. */
     private static String text(JsonObject json, String name, String absent) {
         JsonElement value = json.get(name);
         if (value == null || value.isJsonNull()) {

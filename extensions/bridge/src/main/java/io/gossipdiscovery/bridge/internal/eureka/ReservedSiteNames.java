@@ -8,7 +8,9 @@ import io.gossipdiscovery.model.ServiceName;
 
 import java.util.Optional;
 
-/** Keeps Eureka's clients away from the names and the metadata that belong to link nodes. */
+/**
+ * Prevents Eureka clients from registering service names and metadata that are reserved for instances of other sites.
+ */
 final class ReservedSiteNames {
     private ReservedSiteNames() {}
 

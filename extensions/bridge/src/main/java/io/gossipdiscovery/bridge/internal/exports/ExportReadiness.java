@@ -18,14 +18,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides whether a node knows its cluster well enough to export it. A short list would remove the
- * imports of the other site, but after an error that site keeps them. Not thread-safe.
+ * Decides whether a node knows its cluster well enough to export it. An incomplete list would make the other site remove instances, whereas an error makes it keep them. Not thread-safe.
  */
 final class ExportReadiness {
     private final ClusterNode node;
     private final List<String> exported;
 
-    /** The id with which the node has learned its cluster, or null while it has not. */
+    /**
+     * The node's id at the time when it finished learning its cluster, or null if it has not finished yet.
+     */
     private @Nullable NodeId learnedAs;
 
     private long learnedNanos;
@@ -36,7 +37,7 @@ final class ExportReadiness {
     private Map<String, Long> unseen = Map.of();
 
     /**
-     * Creates the knowledge of a node that has just started.
+     * Creates the readiness state for a node that has just started.
      *
      * @param exported the services that any link of the node exports
      */
@@ -45,7 +46,9 @@ final class ExportReadiness {
         this.exported = exported;
     }
 
-    /** Looks at the node. Unlike a bridge, it waits for its cluster without a limit. */
+    /**
+     * Returns whether the node knows its cluster well enough to export. Unlike a bridge, it waits for that without a time limit.
+     */
     boolean isReady(long nowNanos) {
         if (!node.isWorking()
                 || node.isIsolated()
@@ -60,8 +63,7 @@ final class ExportReadiness {
     }
 
     /**
-     * If the last peer has stopped replying, the fault may be this node's own. The other sites then
-     * keep their imports and check them, until a peer replies again.
+     * Returns whether all peers have stopped replying, in which case this node may be at fault. Other sites then keep their imports and check them directly until a peer replies again.
      */
     private boolean isCutOff() {
         List<Member> peers = node.members().stream().skip(1).toList();
@@ -131,7 +133,9 @@ final class ExportReadiness {
                         .map(HeldInstance::instance));
     }
 
-    /** Returns whether members may still return: this node or its seed may have been down. */
+    /**
+     * Returns whether this node joined so recently that members may still be missing, for example because it or its seed was down.
+     */
     boolean isNew(long nowNanos) {
         return nowNanos - learnedNanos < ReadinessTracker.REUNION_NANOS;
     }

@@ -40,10 +40,10 @@ final class ExportedServices {
     private final Map<List<String>, Cached> cache = new LruMap<>(MAX_CACHED);
 
     /**
-     * What one poll gets. See {@link io.gossipdiscovery.bridge.internal.link.PollResponse}.
+     * The data that is exported in response to one poll. See {@link io.gossipdiscovery.bridge.internal.link.PollResponse}.
      *
      * @param services those that are wanted and allowed
-     * @param callable the number of their instances that are no last resort
+     * @param callable the number of their instances that are not a last resort
      */
     record Export(
             InstanceGroups groups,
@@ -90,7 +90,9 @@ final class ExportedServices {
         return new Export(cached.groups, notExported, cached.tooLarge, allowed, callable);
     }
 
-    /** Another link node may know a site that the settings of this one lack. */
+    /**
+     * Returns whether a service name has a site suffix. The catalog is consulted, because another link node may know sites that this one is not configured for.
+     */
     private static boolean hasSite(String service, Catalog catalog) {
         return ServiceName.parse(service)
                 .site()
@@ -144,7 +146,9 @@ final class ExportedServices {
                 route, entries, entries.stream().mapToInt(InstanceGroups.Entry::size).sum());
     }
 
-    /** The weight travels with the instances, so it lasts as long as other sites know them. */
+    /**
+     * Adds this site's weight to an exported instance, so that other sites remember the weight as long as they know the instance.
+     */
     private Instance withWeight(Instance instance) {
         int behind = instance.remote().map(Instance.Remote::instancesBehind).orElse(0);
         return weight == SiteLink.FULL_WEIGHT

@@ -47,11 +47,15 @@ public final class Exporter implements RequestHandler {
         }
     }
 
-    /** What this node remembers of an importer. Any other exporter can answer without it. */
+    /**
+     * The state that this node keeps for one importer. It need not be shared, because any other exporter can answer without it.
+     */
     private static final class Session {
         long number = Long.MIN_VALUE;
 
-        /** The {@link ExportReadiness#period} in which the importer got all it has from here. */
+        /**
+         * The {@link ExportReadiness#period} in which the importer was last in sync with this exporter.
+         */
         OptionalLong agreedIn = OptionalLong.empty();
     }
 
@@ -80,7 +84,9 @@ public final class Exporter implements RequestHandler {
                                 .toList());
     }
 
-    /** Follows the state of the node also while no site asks, and passes on a new weight. */
+    /**
+     * Updates the export readiness even while no site is polling, and publishes a changed site weight.
+     */
     public void tick(long nowNanos) {
         knowledge.isReady(nowNanos);
         int weight = context.weight().percent();
@@ -147,7 +153,9 @@ public final class Exporter implements RequestHandler {
                                 context.scheduler().nanoTime(),
                                 new CompletableFuture<>());
                     } catch (PollFailure.Found e) {
-                        failure = e.failure(); // a reloaded file may have another link's key
+                        // Keep trying the other links, because after a reload two key files may
+                        // contain the same key.
+                        failure = e.failure();
                     }
                 }
             }
@@ -160,7 +168,9 @@ public final class Exporter implements RequestHandler {
         throw failure.refusal();
     }
 
-    /** Refuses a recorded poll, and one whose answer could remove instances that still run. */
+    /**
+     * Rejects a poll if it is a replay, or if the response could make the importer remove instances that are still running.
+     */
     private void admit(Open open) {
         Map<Long, Session> sessions = open.peer.sessions;
         Session session = sessions.computeIfAbsent(open.poll.session(), any -> new Session());
@@ -206,11 +216,13 @@ public final class Exporter implements RequestHandler {
         return exports.of(context.node().catalog(), open.peer.keys.link(), open.poll.services());
     }
 
-    /** Answers if the poll is due, or if the importer lacks something. */
+    /** Answers a waiting poll if its wait time is over or the importer's data is out of date. */
     private void answer(Open open, boolean isDue) {
         try {
             long now = context.scheduler().nanoTime();
-            ExportedServices.Export export = export(open); // first, so that the node's state is newer
+            // Build the export first, so that the readiness check below is at least as recent as
+            // the data.
+            ExportedServices.Export export = export(open);
             checkReady(now);
             if (knowledge.period() - open.sinceNanos > 0) {
                 throw PollFailure.NOT_READY.refusal(); // the node has started again meanwhile

@@ -26,8 +26,7 @@ public final class AccessCheck {
     public static final AccessCheck KEY_IN_BODY = new AccessCheck(null, false);
 
     /**
-     * With the limit for the connections of strangers, this allows about 340 guesses a second. It
-     * does not protect a weak token from an address that has already sent that token.
+     * The delay for requests from an address that has sent too many wrong tokens. Together with the limit on unauthenticated connections, it allows about 340 guesses per second. It does not protect a weak token from an address that has already used it.
      */
     static final Duration GUESS_DELAY = Duration.ofSeconds(3);
 
@@ -37,7 +36,9 @@ public final class AccessCheck {
     /** An address may send 20 wrong tokens at once, and then one a second, without a delay. */
     private final RateLimit guesses = new RateLimit(1, 20);
 
-    /** The latest pairs of an address and a party whose weak token has come from there. */
+    /**
+     * Remembers which addresses have recently authenticated with which weak token, so that their requests are not delayed.
+     */
     private final Map<List<String>, Boolean> knownClients = new LruMap<>(4096);
 
     private AccessCheck(@Nullable Tokens tokens, boolean checksHost) {
@@ -62,7 +63,8 @@ public final class AccessCheck {
             throw new HttpStatusException(
                     403, "Web pages may not use this port: the request has an Origin header.");
         }
-        // A page whose own name leads to 127.0.0.1 could read without that header (DNS rebinding).
+        // Check the Host header to prevent DNS rebinding: a web page whose name resolves to
+        // 127.0.0.1 could send GET requests without an Origin header.
         if (checksHost && !isLocalName(request.header("Host"))) {
             throw new HttpStatusException(
                     403,
@@ -91,8 +93,7 @@ public final class AccessCheck {
 
     /**
      * Returns whether a request must wait for {@link #GUESS_DELAY}, because its address has sent
-     * many wrong tokens. A right but weak token waits too, the first time, or the delay would
-     * reveal the answer. It is not refused, because a proxy gives good and bad clients one address.
+     * many wrong tokens. The first request with a correct but weak token is delayed too, or the timing would reveal that the guess was right. Requests are delayed rather than refused, because legitimate clients may share the address of a proxy with an attacker.
      */
     boolean mustDelay(Request request, long nowNanos) {
         String address = Request.addressOf(request.connection());

@@ -36,7 +36,9 @@ final class FairQueue {
     private final Map<String, Backlog> waiting = new LinkedHashMap<>();
     private final Map<String, Backlog> recent = new LruMap<>(MAX_IDLE_PARTIES);
 
-    /** The use of the party that was served last. An idle party cannot save up time below it. */
+    /**
+     * The accumulated time of the party that was served last. An idle party resumes from at least this value, so it cannot save up credit.
+     */
     private long floorNanos;
 
     private @Nullable Future<?> nextSlice;
@@ -70,8 +72,7 @@ final class FairQueue {
     }
 
     /**
-     * Netty would run an ordinary task before it looks at its connections again, but not a
-     * scheduled one.
+     * Schedules the next batch of tasks. A scheduled task lets Netty handle I/O first, which an ordinary task would not.
      */
     private void scheduleSlice(ScheduledExecutorService loop) {
         nextSlice = loop.schedule(ThreadFailureGuard.task(() -> runSlice(loop)), 0, TimeUnit.NANOSECONDS);

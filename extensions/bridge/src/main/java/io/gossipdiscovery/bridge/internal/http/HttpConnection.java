@@ -94,8 +94,7 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
     private @Nullable Future<Response> answer;
 
     /**
-     * The name of the party that has sent the latest request, or null while the client is a
-     * stranger.
+     * The name of the party that has sent the latest request, or null while the client is not authenticated.
      */
     private @Nullable String party;
 
@@ -126,12 +125,16 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
      */
     public void start(SslContext tls) {
         SslHandler handler = tls.newHandler(channel.alloc(), this::enqueueHandshake);
-        handler.setHandshakeTimeoutMillis(0); // the time limit of the first request covers it
+        // No separate handshake timeout is needed, because the timeout of the first request
+        // includes the handshake.
+        handler.setHandshakeTimeoutMillis(0);
         channel.pipeline().addLast(handler);
         start();
     }
 
-    /** The time for which a handshake waits for the server does not count against the client. */
+    /**
+     * Queues a step of the TLS handshake. The time that it spends in the queue does not count towards the client's timeout.
+     */
     private void enqueueHandshake(Runnable step) {
         if (state != State.IDLE) {
             enqueue(step);
@@ -162,14 +165,15 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
     }
 
     /**
-     * Returns the name under which this connection counts. The strangers of one address count
-     * together.
+     * Returns the name of the account that this connection is charged to. Unauthenticated clients share one account per IP address.
      */
     private String account() {
         return party != null ? party : "stranger " + Request.addressOf(channel);
     }
 
-    /** Counts this connection for a party, as the one that it has used most recently. */
+    /**
+     * Charges this connection to a party, and marks it as that party's most recently used connection.
+     */
     private void attributeTo(@Nullable String name) {
         party = name;
         connections.closed(this);
@@ -200,7 +204,9 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
         }
     }
 
-    /** Starts the time and the limit of a request with its first byte. */
+    /**
+     * Starts the timeout and the memory accounting of a request as soon as its first byte arrives.
+     */
     private final class FirstBytes extends ChannelInboundHandlerAdapter {
         @Override
         public void channelRead(ChannelHandlerContext context, Object bytes) {
@@ -231,7 +237,9 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
     @Override
     protected void channelRead0(ChannelHandlerContext context, HttpObject part) {
         if (state == State.IDLE) {
-            beginRequest(); // it came in the same bytes as the one before
+            // This request arrived in the same read as the previous one, so it has not been started
+            // yet.
+            beginRequest();
         } else if (state != State.READING) {
             state = State.CLOSING;
             return;
@@ -270,7 +278,8 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
             body = new ByteArrayOutputStream(0);
             state = State.ANSWERING;
 
-            cancelTimeout(); // a handler limits its own waits
+            // From here on, the handler is responsible for timeouts.
+            cancelTimeout();
             if (gate.mustDelay(complete, System.nanoTime())) {
                 timeout =
                         channel.eventLoop()

@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** An answer. Several requests can share one, if nobody changes the body. */
+/** An HTTP response. It can be shared between requests as long as the body is not modified. */
 public record Response(int status, Map<String, String> headers, byte[] body) {
     public static Response empty(int status) {
         return new Response(status, Map.of(), new byte[0]);

@@ -23,7 +23,7 @@ final class ImportQuota {
     private final Map<String, Double> used = new HashMap<>();
 
     /**
-     * What a site gets.
+     * The instances of one site that fit into the quota.
      *
      * @param leftOut the services of which some or all instances are missing
      */
@@ -97,7 +97,9 @@ final class ImportQuota {
         return fitting;
     }
 
-    /** Moves all instances to the imports, or none. Returns the room that is left. */
+    /**
+     * Adds the instances to the imports if all of them fit, and otherwise none. Returns the remaining quota.
+     */
     private static double take(
             List<Instance> all, double room, Map<Instance.Key, Instance> imports) {
         double size = sizeOf(all);

@@ -19,14 +19,11 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Finds the imports of one site that the catalog has wrong. It never contradicts another node whose
- * link works, so the catalog comes to rest even if their exporters disagree. Has no clock, and is
- * not thread-safe.
+ * Finds instances for which the catalog differs from what the other site has sent. It never overrides another node whose link works, so the catalog stabilizes even if two exporters disagree. This class has no clock and is not thread-safe.
  */
 final class ImportRepair {
     /**
-     * Minimum time between the two answers at which an import must be wrong. The other link node
-     * may have heard of its end a moment earlier.
+     * How long an import must differ from the catalog before it is corrected. Another link node may simply have learned of the change a moment earlier.
      */
     static final Duration DELAY = Duration.ofMillis(500);
 
@@ -55,7 +52,7 @@ final class ImportRepair {
                 .toList();
     }
 
-    /** Begins to count again, because this node has just held or withdrawn the import. */
+    /** Restarts the delay for an import that this node has just announced or withdrawn. */
     void changed(Instance.Key key) {
         wrongSinceNanos.remove(key);
     }

@@ -19,7 +19,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Makes imports of what another site has sent, which may be a lie. Not thread-safe. */
+/**
+ * Validates the untrusted instances that another site has sent, and converts them to imports. Not thread-safe.
+ */
 final class ImportValidator {
     private final LinkSettings link;
     private final Address node;
@@ -27,10 +29,10 @@ final class ImportValidator {
     private Map<InstanceGroup, Checked> checked = new IdentityHashMap<>();
 
     /**
-     * The result.
+     * The outcome of a validation.
      *
      * @param services the imports of each wanted service, in the order of the settings
-     * @param problems why instances are left out, in English for people
+     * @param problems why instances are left out, as human-readable text
      */
     record Result(Map<String, List<Instance>> services, List<String> problems) {}
 
@@ -112,8 +114,7 @@ final class ImportValidator {
     }
 
     /**
-     * The settings of this side decide the site and the use of an import, whatever the other side
-     * has sent.
+     * Converts a received instance to an import. Its site and its use for failover come from the local settings, regardless of what the other site has sent.
      */
     private Instance asImport(String service, Instance sent) {
         Instance.Remote remote =

@@ -23,8 +23,7 @@ public final class Link {
     private static final Logger log = BackgroundLog.getLogger(Link.class);
 
     /**
-     * The next poll waits this long for each import that an answer has changed, up to the second
-     * value. That limits the gossip which another site can cause here.
+     * The delay of the next poll for each import that a response has changed. The total delay is capped. This limits how much gossip another site can cause in this cluster.
      */
     private static final Duration PAUSE_PER_CHANGE = Duration.ofNanos(500_000);
 
@@ -35,7 +34,7 @@ public final class Link {
     private final SiteImports imports;
     private final SitePoller poller;
 
-    /** Null until the first poll. */
+    /** The state of the link, or null before the first poll. */
     private @Nullable LinkState state;
 
     private SiteLink report;
@@ -59,7 +58,9 @@ public final class Link {
                         context.weight().percent());
     }
 
-    /** Creates the links of a node, which share its room. They begin with the first tick. */
+    /**
+     * Creates the links of a node, which share one import quota. They start with the first call to {@link #tick}.
+     */
     public static List<Link> of(LinkContext context, List<LinkKeys> keys) {
         ImportQuota quota = new ImportQuota();
         LocalAddresses addresses = new LocalAddresses(context.node());
@@ -71,7 +72,9 @@ public final class Link {
         context.node().held().announce(report);
     }
 
-    /** Lets the time pass. The polls begin when the node knows the addresses of its own site. */
+    /**
+     * Runs the periodic work of the link. Polling starts once the node knows the addresses of its own site.
+     */
     public void tick(long nowNanos) {
         guarded(
                 () -> {
@@ -146,8 +149,7 @@ public final class Link {
     }
 
     /**
-     * If both sites are set up in this way, each would otherwise report that the other one is cut
-     * off.
+     * Returns whether this node listens on loopback and has no peers. If both sites were set up like this, each would otherwise report the other as cut off.
      */
     private boolean isAloneOnLoopback() {
         return context.node().self().address().isLoopback()
@@ -180,8 +182,7 @@ public final class Link {
     }
 
     /**
-     * Puts a site that does not answer behind the others. If all link nodes here end, all sites are
-     * disconnected, and callers then stay with one that has worked until then.
+     * Returns the site's position in the failover order, moving a disconnected site behind the others. If all local link nodes then stop, callers still prefer a site that was working.
      */
     private int order(State next) {
         if (state == null) {
@@ -209,7 +210,9 @@ public final class Link {
         }
     }
 
-    /** Keeps the timers alive. A link that cannot apply answers becomes disconnected. */
+    /**
+     * Runs a step and catches its failure, so that the timers keep running. A link that cannot apply responses becomes disconnected.
+     */
     private void guarded(Runnable step) {
         try {
             step.run();

@@ -42,7 +42,9 @@ final class LinkAddresses {
             }
         }
 
-        /** Keeps the last addresses if there are none: the site may work while DNS does not. */
+        /**
+         * Stores the result of a DNS lookup. An empty result is ignored, because the site may be reachable while DNS is down.
+         */
         void found(List<InetAddress> addresses) {
             int usualPort = url.getScheme().equals("https") ? 443 : 80;
             int port = url.getPort() > 0 ? url.getPort() : usualPort;

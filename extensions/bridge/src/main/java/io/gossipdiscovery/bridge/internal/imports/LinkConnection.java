@@ -50,7 +50,7 @@ import javax.net.ssl.SSLParameters;
  */
 final class LinkConnection extends SimpleChannelInboundHandler<HttpObject>
         implements LinkNetwork.Connection {
-    /** Bytes of an answer that count as progress. */
+    /** The number of response bytes that must arrive for a request to count as making progress. */
     private static final int PROGRESS_BYTES = 8 * 1024;
 
     private final Target target;
@@ -204,7 +204,8 @@ final class LinkConnection extends SimpleChannelInboundHandler<HttpObject>
     protected void channelRead0(ChannelHandlerContext context, HttpObject part) {
         long now = System.nanoTime();
         Listener current = listener;
-        // An answer that has waited through a pause of this node is outdated.
+        // Discard a response that was waiting while this process was paused, because it is
+        // outdated.
         if (current == null || checkTimeout(now)) {
             close();
             return;

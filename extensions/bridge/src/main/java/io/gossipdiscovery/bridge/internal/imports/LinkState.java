@@ -8,20 +8,23 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * Decides what a link node says about a link. Each change is gossip and a line in the log, so the
- * problem and the round trip change rarely. Has no clock, and is not thread-safe.
+ * Determines the state that a link node announces for a link. Every change is gossiped and logged, so changes of the problem text and the round-trip time are damped. This class has no clock and is not thread-safe.
  */
 final class LinkState {
     /** Time without an answer after which a site is disconnected. All nodes know that within 3 s. */
     static final Duration DISCONNECTED_AFTER = Duration.ofMillis(2700);
 
-    /** Maximum time that counts between two ticks. The rest was a pause of this node. */
+    /**
+     * The maximum time that one tick can add. A longer gap means that this process was paused, which must not count against the link.
+     */
     private static final long MAX_TICK_NANOS = Duration.ofMillis(500).toNanos();
 
-    /** Time for which a failure explains the silence. */
+    /** How long a failed poll is reported as the reason why the site does not answer. */
     private static final long FAILURE_NANOS = Duration.ofSeconds(4).toNanos();
 
-    /** The time between two changes of the problem doubles from the first to the second value. */
+    /**
+     * The initial minimum time between two changes of the announced problem. It doubles with each change, up to a maximum.
+     */
     private static final long MIN_GAP_NANOS = Duration.ofMillis(250).toNanos();
 
     private static final long MAX_GAP_NANOS = Duration.ofMinutes(1).toNanos();
@@ -55,7 +58,7 @@ final class LinkState {
         nextRoundTripNanos = nowNanos;
     }
 
-    /** Lets the time pass. Call it several times a second. */
+    /** Updates the state according to the elapsed time. Call it several times per second. */
     void tick(long nowNanos) {
         silenceNanos += Math.min(nowNanos - tickNanos, MAX_TICK_NANOS);
         tickNanos = nowNanos;
@@ -76,7 +79,9 @@ final class LinkState {
         update(State.LINKED, nowNanos);
     }
 
-    /** Records a failed poll. Anybody on the way can cause one, so it never changes the state. */
+    /**
+     * Records a failed poll. This never changes the link's state, because anyone on the network path can make a poll fail.
+     */
     void failed(long nowNanos, PollFailure failure) {
         failedNanos.put(failure, nowNanos);
     }

@@ -17,7 +17,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** Knows the addresses that lead into this site, so no import may have them. Not thread-safe. */
+/**
+ * Collects the addresses of this site's members and instances, which an imported instance must not use. Not thread-safe.
+ */
 final class LocalAddresses {
     private final ClusterNode node;
     private List<Member> members = List.of();
@@ -57,7 +59,8 @@ final class LocalAddresses {
                     .filter(it -> !it.isWithdrawn())
                     .map(HeldInstance::instance)
                     .filter(it -> it.site().isEmpty())
-                    // A token must not be able to remove an import by registering its address.
+                    // Skip the clients of a bridge that use a token. They could otherwise remove an
+                    // import by registering its address.
                     .filter(it -> !Party.isToken(InstanceQuota.partyOf(it)))
                     .forEach(it -> addresses.addAll(of(it)));
         }
@@ -85,7 +88,9 @@ final class LocalAddresses {
         }
     }
 
-    /** Gives the spellings of a host one form. An IPv4 address inside IPv6 becomes IPv4. */
+    /**
+     * Normalizes a host, so that different spellings compare as equal. An IPv4-mapped IPv6 address becomes IPv4.
+     */
     private static String normal(String host) {
         InetAddress address = NetUtil.createInetAddressFromIpAddressString(host);
         if (address != null) {

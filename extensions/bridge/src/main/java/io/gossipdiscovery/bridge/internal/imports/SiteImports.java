@@ -38,7 +38,7 @@ final class SiteImports {
     private final StandbyCheck standby;
 
     /**
-     * What the node should hold. It holds nothing else, but another node may have replaced some.
+     * The instances that this node should hold for the site. Another link node may have replaced some of them in the catalog.
      */
     private Map<Instance.Key, Instance> imports = new LinkedHashMap<>();
 
@@ -46,7 +46,8 @@ final class SiteImports {
     private List<String> withoutRoom = List.of();
     private List<String> withoutInstance = List.of();
 
-    // The inputs of the last answer. While they stay, an idle link has no work.
+    // The inputs from which the imports were last computed. The work is skipped while they are
+    // unchanged.
     private @Nullable InstanceGroups groups;
     private Set<String> addresses = Set.of();
     private @Nullable Catalog catalog;
@@ -121,7 +122,9 @@ final class SiteImports {
         for (Instance.Key key : gone) {
             repair.changed(key);
             if (sent.contains(key)) {
-                node.held().release(key); // the other link node may have room
+                // Release the instance instead of withdrawing it, because another link node may
+                // have capacity for it.
+                node.held().release(key);
             } else {
                 node.held().withdraw(key);
             }
@@ -159,7 +162,7 @@ final class SiteImports {
     }
 
     /**
-     * The clients of a bridge can take the room at any moment. The next answer divides it again.
+     * Holds an instance, or skips it if a bridge's clients have used up the node's capacity meanwhile. The quota is recalculated with the next response.
      */
     private void holdOrLeaveOut(Instance instance) {
         if (!hold(instance)) {
@@ -176,7 +179,7 @@ final class SiteImports {
 
     /**
      * Releases the imports whose ports this node's checks cannot reach, so that no new node learns
-     * of them. Call it while the link is silent. The nodes that know them go on with their own
+     * of them. Call it while the link is disconnected. The nodes that know them go on with their own
      * checks.
      */
     void releaseUnreachable() {
@@ -196,7 +199,8 @@ final class SiteImports {
         add(all, "the link node has no room for ", withoutRoom);
         add(all, "the link nodes differ in import or failover: ", withOtherSettings());
         all.addAll(problems);
-        if (all.isEmpty()) { // otherwise, one of those is the cause
+        // Report this only if there is no other problem, which would be its cause.
+        if (all.isEmpty()) {
             add(all, site + " has no instance of ", withoutInstance);
         }
         add(
@@ -206,7 +210,9 @@ final class SiteImports {
         return String.join("; ", all);
     }
 
-    /** Returns the services that another link node lists with other settings. Its copies count. */
+    /**
+     * Returns the services that another link node imports with different settings. The catalog uses that node's version of them.
+     */
     private List<String> withOtherSettings() {
         return wanted.stream()
                 .filter(
@@ -226,7 +232,9 @@ final class SiteImports {
         return instance.remote().map(it -> List.of(it.isListed(), it.isFailover()));
     }
 
-    /** Takes the names from the settings, because the other site could send any text. */
+    /**
+     * Adds a problem that names some services. The names are taken from the local settings, because the other site could send arbitrary text.
+     */
     private void add(List<String> all, String words, List<String> services) {
         if (services.stream().anyMatch(wanted::contains)) {
             all.add(words + String.join(", ", wanted.stream().filter(services::contains).toList()));

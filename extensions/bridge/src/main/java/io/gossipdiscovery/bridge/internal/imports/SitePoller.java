@@ -45,7 +45,9 @@ final class SitePoller {
     /** Number of unanswered polls after which more of them would only add to an exporter's load. */
     private static final int SLOW_AFTER_POLLS = 3;
 
-    /** Time in which a better answer than that of an exporter in a minority is looked for. */
+    /**
+     * How long to keep trying other exporters after a response from one that may be cut off from most of its site.
+     */
     private static final long MINORITY_MILLIS = 400;
 
     /** Minimum time between the starts of two polls, and between two looks for an address. */
@@ -54,7 +56,7 @@ final class SitePoller {
     /** Maximum number of open polls. At the limit, the oldest is closed. */
     private static final int MAX_OPEN = 16;
 
-    /** Gets the results. */
+    /** Receives the results of polls. */
     interface Listener {
         /** Gets a valid answer and all groups. Returns the time to wait before the next poll. */
         Duration answered(PollResponse answer, InstanceGroups groups, Duration roundTrip);
@@ -79,13 +81,15 @@ final class SitePoller {
     private long answeredNumber;
     private long roundTripMillis;
 
-    /** When the answers from a minority began. Null if the last answer was not one. */
+    /**
+     * Since when the responses have come from exporters that cannot reach most of their instances, or null if the last response did not.
+     */
     private @Nullable Long minoritySinceMillis;
 
     private @Nullable Target last;
     private @Nullable Subscription timer;
 
-    /** The connection of the last valid answer, until the next poll. */
+    /** The connection that delivered the last valid response, which is kept for the next poll. */
     private @Nullable Connection kept;
 
     SitePoller(LinkContext context, LinkKeys keys, List<String> services, Listener listener) {
@@ -101,7 +105,8 @@ final class SitePoller {
     /** Begins the polls, and ends those that make no progress. */
     void tick(long nowNanos) {
         List.copyOf(open).forEach(it -> it.checkTimeout(nowNanos));
-        if (timer == null) { // the first tick, or a step ran out of memory
+        // No timer is set on the first tick, or if an earlier step ran out of memory.
+        if (timer == null) {
             pollNextAddress();
         }
     }
@@ -121,7 +126,7 @@ final class SitePoller {
         open.clear();
     }
 
-    /** Replaces the one timer. */
+    /** Schedules a task in place of the one that is currently scheduled. */
     private void after(long millis, Runnable task) {
         if (timer != null) {
             timer.close();
@@ -170,7 +175,9 @@ final class SitePoller {
     private void pollAgain(Connection connection, boolean mayWait) {
         kept = null;
         if (!targets.all(context.scheduler().nanoTime()).contains(connection.target())) {
-            connection.close(); // the name has moved, although the old address may still answer
+            // The host name now resolves to other addresses, so stop using this one even if it
+            // still answers.
+            connection.close();
             pollNextAddress();
         } else if (connection.isReady()) {
             poll(connection, mayWait);
@@ -204,7 +211,7 @@ final class SitePoller {
                 new Attempt(connection, poll, groups));
     }
 
-    /** One poll, and the groups that it names. */
+    /** A running poll, with the instance groups whose hashes it has sent. */
     private final class Attempt implements LinkNetwork.Listener {
         private final Connection connection;
         private final PollRequest poll;
@@ -219,7 +226,8 @@ final class SitePoller {
 
         @Override
         public void progressed() {
-            // On a narrow path, several copies of the answer would keep each other from arriving.
+            // Close the other polls. On a slow network, several copies of a large response would
+            // compete for bandwidth.
             open.remove(connection);
             closeOpen();
             open.add(connection);
@@ -281,7 +289,9 @@ final class SitePoller {
             return nowMillis() - minoritySinceMillis >= MINORITY_MILLIS;
         }
 
-        /** Takes the groups. If a short hash has hidden a change, the next answer has all. */
+        /**
+         * Applies the changed groups of a response. If a collision of short hashes has hidden a change, the next response contains all groups.
+         */
         private void take(PollResponse answer) throws PollFailure.Found {
             try {
                 groups = base.with(answer.groups());

@@ -13,7 +13,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Makes the one entry that stands for all instances of a service. Immutable. */
+/**
+ * Builds the single instance that represents a service when a site is reached through its ingress. Immutable.
+ */
 public final class Ingress {
     private static final Pattern ADDRESS =
             Pattern.compile("(https?)://(?:\\[([^]]+)]|([^:/]+))(?::([1-9]\\d{0,4}))?/?");
@@ -59,7 +61,7 @@ public final class Ingress {
     }
 
     /**
-     * Returns the entry for some instances, with the facts on which all of them agree.
+     * Returns the ingress instance for the given instances, with the attributes that all of them share.
      *
      * @param site the name of this site
      */
@@ -94,7 +96,7 @@ public final class Ingress {
     }
 
     /**
-     * Each change of the number is gossip in all importing sites, so a large one changes rarely.
+     * Rounds a large instance count down so that it rarely changes, because every change is gossiped in all importing sites.
      */
     private static int rounded(int instances) {
         return instances <= MAX_EXACT ? instances : Integer.highestOneBit(instances);

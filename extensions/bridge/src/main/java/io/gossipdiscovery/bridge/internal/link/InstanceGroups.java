@@ -25,7 +25,9 @@ public final class InstanceGroups {
     /** Maximum size of all groups. The exporter leaves out the services that do not fit. */
     public static final int MAX_BYTES = 512 * 1024;
 
-    /** Maximum number of instances in all groups, with the same effect. */
+    /**
+     * Maximum number of instances in all groups. The exporter leaves out the services that do not fit.
+     */
     public static final int MAX_INSTANCES = 2048;
 
     public static final InstanceGroups EMPTY =
@@ -96,7 +98,9 @@ public final class InstanceGroups {
         return new InstanceGroups(List.copyOf(next));
     }
 
-    /** Returns the groups that an importer lacks. If the short hashes hide them, returns all. */
+    /**
+     * Returns the groups in which an importer is out of date. If only the overall hash differs, all groups are returned.
+     */
     public Map<Integer, InstanceGroup> missingIn(PollRequest poll) {
         Map<Integer, InstanceGroup> missing = new TreeMap<>();
         if (!hash.equals(poll.hash())) {

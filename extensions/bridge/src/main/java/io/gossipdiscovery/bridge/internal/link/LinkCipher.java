@@ -86,7 +86,9 @@ public final class LinkCipher {
         }
     }
 
-    /** Returns whether a message claims one of the secrets, for whatever use. Cheap. */
+    /**
+     * Returns whether a message's header names one of this cipher's secrets, in any direction. This is cheap, because nothing is decrypted.
+     */
     public boolean knowsSecretOf(byte[] message) {
         return message.length >= HEAD_BYTES
                 && keys.stream().anyMatch(it -> it.secretId == ByteBuffer.wrap(message).getInt(1));
@@ -102,7 +104,9 @@ public final class LinkCipher {
         }
     }
 
-    /** Returns whether bytes may come from a link node. Text begins with no control character. */
+    /**
+     * Returns whether the bytes may be a link message rather than plain text, which never starts with a control character.
+     */
     public static boolean isMessage(byte[] bytes) {
         return bytes.length > 0 && bytes[0] > 0 && bytes[0] < '\t';
     }

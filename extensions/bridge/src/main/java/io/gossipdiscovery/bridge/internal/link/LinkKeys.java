@@ -45,8 +45,7 @@ public final class LinkKeys {
     }
 
     /**
-     * Reads the keys of all links. Another site must get neither the key of this cluster nor of a
-     * third site.
+     * Reads the keys of all links, and checks that no link uses the key of this cluster or of another link.
      */
     public static List<LinkKeys> readAll(SiteSettings config, SecurityConfig cluster) {
 
@@ -149,7 +148,9 @@ public final class LinkKeys {
         return secrets;
     }
 
-    /** Skips blank lines. A line that is no base64 gives no bytes. */
+    /**
+     * Decodes the lines of a key file, skipping blank ones. A line that is not valid Base64 yields an empty array.
+     */
     private static List<byte[]> decode(List<String> lines) {
         return lines.stream().filter(it -> !it.isBlank()).map(LinkKeys::decode).toList();
     }

@@ -12,7 +12,7 @@ import java.util.function.Function;
 final class MessageFields {
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
-    /** Writes the lowest bytes of a number, the highest of them first. */
+    /** Writes a number in big-endian order, using the given number of bytes. */
     MessageFields number(long value, int bytes) {
         for (int i = bytes - 1; i >= 0; i--) {
             out.write((int) (value >>> 8 * i));

@@ -5,8 +5,7 @@ import io.gossipdiscovery.bridge.internal.http.HttpStatusException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Why a poll has failed. If several addresses fail in different ways, people see the first of this
- * list. No text comes from the network.
+ * The reasons why a poll can fail. If several addresses fail differently, the reason that is declared first is reported. The messages never contain text received from the network.
  */
 public enum PollFailure {
     OTHER_NAMES(
@@ -45,14 +44,16 @@ public enum PollFailure {
         this(0, "", words);
     }
 
-    /** The status and the body are part of the protocol. They name no site. */
+    /**
+     * Creates a reason with the HTTP status and body that signal it. Both are part of the protocol and reveal no site name.
+     */
     PollFailure(int status, String body, String words) {
         this.status = status;
         this.body = body;
         this.words = words;
     }
 
-    /** Returns what an exporter answers. */
+    /** Returns the HTTP error with which an exporter reports this failure. */
     public HttpStatusException refusal() {
         return new HttpStatusException(status, body);
     }
@@ -68,12 +69,12 @@ public enum PollFailure {
         return status >= 502 && status <= 504 ? UNAVAILABLE : NO_LINK_PORT;
     }
 
-    /** Returns the failure in English for people. */
+    /** Returns a human-readable description of the failure. */
     public String words(String site, String home) {
         return words.formatted(site, home);
     }
 
-    /** Ends the reading of a message. */
+    /** Thrown if a message cannot be accepted, with the {@link PollFailure} as the reason. */
     public static final class Found extends Exception {
         private static final long serialVersionUID = 1L;
 

@@ -38,7 +38,9 @@ public record PollRequest(
         return out.toBytes();
     }
 
-    /** Ignores bytes at the end. Throws an {@link IllegalArgumentException} for invalid ones. */
+    /**
+     * Decodes a request, ignoring trailing bytes. Throws an {@link IllegalArgumentException} if it is invalid.
+     */
     public static PollRequest read(byte[] bytes) {
         return MessageFields.read(
                 bytes,

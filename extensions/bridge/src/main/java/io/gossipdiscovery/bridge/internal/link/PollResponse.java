@@ -41,7 +41,9 @@ public record PollResponse(
         return out.toBytes();
     }
 
-    /** Ignores bytes at the end. Throws an {@link IllegalArgumentException} for invalid ones. */
+    /**
+     * Decodes a response, ignoring trailing bytes. Throws an {@link IllegalArgumentException} if it is invalid.
+     */
     public static PollResponse read(byte[] bytes) {
         return MessageFields.read(
                 bytes,

@@ -16,14 +16,15 @@ public final class SharedMetadata {
                             // the number of instances that a service needs, and the id by which a
                             // migration joins two instances
                             "gossip[._-](?!probe$).*",
-                            // where monitors connect, and with which password
+                            // Addresses and credentials that monitoring systems use.
                             "(management|prometheus|health|jmx)[._-].*",
                             "service-url|user|password|user[._-](name|password)",
                             // Eureka's VIPs, which are names of other services, and its JSON
                             "_eureka|@class",
                             // Consul's tags, from which proxies make routes for any host
                             "tag\\.\\d+|traefik[._-].*",
-                            // a larger share of the calls
+                            // The load balancer weight, which could attract a larger share of the
+                            // calls.
                             "weight",
                             // settings of a gateway's route, and of a gRPC client
                             "(connect|response)-timeout|grpc_service_config"),
@@ -31,7 +32,9 @@ public final class SharedMetadata {
 
     private SharedMetadata() {}
 
-    /** Returns a new map without the entries that act on more than calls to the instance. */
+    /**
+     * Returns a copy of the metadata without the entries that could affect more than the calls to this instance.
+     */
     public static Map<String, String> of(Map<String, String> metadata) {
         Map<String, String> shared = new HashMap<>(metadata);
         shared.keySet().removeIf(STAYS.asMatchPredicate());

@@ -48,7 +48,9 @@ public record SiteSettings(
     public static final List<String> LINK_NAMES =
             List.of("site", "url", "key-file", "export", "import", "failover");
 
-    /** Maximum number of services in one setting, so that a poll has room for those of two. */
+    /**
+     * Maximum number of services in the imports or the failover setting, so that both lists fit into one poll.
+     */
     private static final int MAX_SERVICES = PollRequest.MAX_SERVICES / 2;
 
     /**

@@ -54,9 +54,7 @@ public record StatusApi(
     }
 
     /**
-     * A bridge learns of Eureka's clients from their heartbeats. So it is healthy before it can
-     * list them, or a load balancer would keep those heartbeats away. Strangers can read this
-     * answer.
+     * Answers a health check, which needs no token. The bridge reports healthy before it knows all Eureka clients, because a load balancer would otherwise withhold the heartbeats from which it learns of them.
      */
     private Response health(boolean isLiveness) {
         Diagnostics diagnostics = context.node().diagnostics();
@@ -76,7 +74,9 @@ public record StatusApi(
         return isUp ? answer : new Response(503, answer.headers(), answer.body());
     }
 
-    /** DNS does not count, because it has no tokens, so nobody could protect it. */
+    /**
+     * Returns whether the bridge can be used without authentication. The DNS port is ignored, because it does not support tokens.
+     */
     private boolean isUnprotected() {
         return context.config().open().stream().anyMatch(it -> it != Api.DNS)
                 || NodeAccess.inspect(context.node()).encryption().isUnprotected();

@@ -24,13 +24,17 @@ import java.util.zip.CRC32;
 
 /** Collects the facts for {@link Readiness}. A bridge that is ready stays so. Thread-safe. */
 public final class ReadinessTracker {
-    /** Has a hash of the asker's clients. A bridge answers YES if it is ready and has the same. */
+    /**
+     * The name of the question that asks other bridges whether this one is up to date. It carries a hash of the registrations that this bridge knows. A bridge answers YES if it is ready and has the same hash.
+     */
     private static final String QUESTION = "gossip.bridge.ready";
 
     private static final byte[] YES = {1};
     private static final byte[] NO = {0};
 
-    /** The wait between two questions doubles from the first to the second value. */
+    /**
+     * The initial delay between two questions to other bridges. It doubles after each one, up to a maximum.
+     */
     private static final long MIN_WAIT_MILLIS = 50;
 
     private static final long MAX_WAIT_MILLIS = 2000;
@@ -56,7 +60,7 @@ public final class ReadinessTracker {
         context.loop().execute(this::look);
     }
 
-    /** Follows the facts also while no client asks. */
+    /** Updates the readiness periodically, even while no client sends a request. */
     private void look() {
         if (!isReady()) {
             context.loop().schedule(this::look, MIN_WAIT_MILLIS, TimeUnit.MILLISECONDS);
@@ -120,7 +124,9 @@ public final class ReadinessTracker {
         }
     }
 
-    /** Includes orphans, which a new node learns only after another bridge has taken them over. */
+    /**
+     * Returns a hash of the known registrations. It includes orphans, which a new node learns of only after another bridge has taken them over.
+     */
     private byte[] hash() {
         long sum = 0;
         for (CatalogEntry entry : ClusterRegistrations.clients(node.catalog())) {
@@ -137,7 +143,8 @@ public final class ReadinessTracker {
     }
 
     private Readiness facts() {
-        boolean isJoining = node.diagnostics().isJoining(); // first, so that the rest is newer
+        // Read this flag first, so that the other facts are at least as recent.
+        boolean isJoining = node.diagnostics().isJoining();
         List<Member> live = node.members().stream().filter(it -> it.status().isLive()).toList();
         if (!isJoining && live.size() == 1 && ClusterNode.of(node).hasOtherSeeds()) {
             aloneNanos = System.nanoTime();

@@ -31,7 +31,9 @@ public final class ClientPortMonitor {
     /** Maximum number of probes at a time. Others wait. */
     private static final int MAX_RUNNING = 256;
 
-    /** The waits before the probes of a series. A killed process may still accept the first. */
+    /**
+     * The delays within a series of quick probes. Several are needed, because a process that was just killed may still accept the first one.
+     */
     private static final long[] SERIES_MILLIS = {0, 50, 150};
 
     private final Scheduler scheduler;
@@ -57,10 +59,10 @@ public final class ClientPortMonitor {
     private static final class Target {
         final Lease lease;
 
-        /** The connection on which the client has last spoken, while it is open. */
+        /** The connection of the client's latest request, or null if it is closed. */
         @Nullable Object connection;
 
-        /** Null while a probe waits or runs. */
+        /** The timer for the next probe, or null while a probe is queued or running. */
         @Nullable Subscription timer;
 
         /** The position of the next probe in the series. */
@@ -123,7 +125,9 @@ public final class ClientPortMonitor {
         }
     }
 
-    /** Probes the clients that have last spoken on a connection, because they may have ended. */
+    /**
+     * Probes the clients that were using a connection which has just closed, because they may have stopped.
+     */
     public void closed(Object connection) {
         for (Target target : Objects.requireNonNull(byConnection.remove(connection))) {
             target.connection = null;

@@ -20,7 +20,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Tells the {@link Registry} what other nodes do. Not thread-safe. */
+/**
+ * Gives the {@link Registry} a view of the registrations at other bridges and of the cluster's members. Not thread-safe.
+ */
 public final class ClusterRegistrations {
     /** The threshold of self-preservation, which is the same as Eureka's. */
     private static final int MAX_OVERDUE_PERCENT = 15;
@@ -104,7 +106,9 @@ public final class ClusterRegistrations {
                 .orElse(null);
     }
 
-    /** Uses an index, because the registry asks about each of its leases in turn. */
+    /**
+     * Finds a client's entry in the catalog. An index keeps this fast, because the registry calls it for every lease.
+     */
     Optional<CatalogEntry> client(Instance.Key key) {
         Catalog catalog = node.catalog();
         if (catalog != indexed) {
@@ -116,8 +120,7 @@ public final class ClusterRegistrations {
     }
 
     /**
-     * Returns whether so many clients are overdue at all bridges that the way to the bridges is
-     * probably broken. A single client is never many.
+     * Returns whether so many clients have missed their heartbeats at all bridges that the network is the likely cause. One overdue client is never enough.
      */
     boolean lacksManyHeartbeats() {
         List<Holding> leases =
@@ -148,21 +151,27 @@ public final class ClusterRegistrations {
                 .isPresent();
     }
 
-    /** Returns whether any bridge vouches for a client. */
+    /** Returns whether any bridge still considers a client to be running. */
     boolean isVouchedFor(Instance.Key key) {
         return client(key).filter(it -> it.status() == MemberStatus.ALIVE).isPresent();
     }
 
-    /** Returns whether a client has the library too, and so is listed already. */
+    /**
+     * Returns whether a Eureka client is also a cluster member, and is therefore already listed.
+     */
     boolean isAlsoMember(Lease lease) {
         return memberInstanceOf(lease) != null;
     }
 
-    /** Returns the own instance of the member that a client also is, or null. */
+    /**
+     * Returns the instance that a Eureka client has also registered as a cluster member, or null if there is none.
+     */
     @Nullable Instance memberInstanceOf(Lease lease) {
         for (CatalogEntry entry : node.catalog().all(lease.instance().service())) {
             if (entry.isHeld()) {
-                break; // the own instances come first
+                // Only held instances follow, because the catalog lists the members' own instances
+                // first.
+                break;
             }
             if (lease.isSameAs(entry.instance())) {
                 return entry.instance();
@@ -171,7 +180,7 @@ public final class ClusterRegistrations {
         return null;
     }
 
-    /** Returns whether a client has the library too, and its node has ended. */
+    /** Returns whether a Eureka client was also a cluster member whose node has since stopped. */
     boolean wasMember(Lease lease) {
         return lease.hasGossipId()
                 && node.endedInstances().stream()

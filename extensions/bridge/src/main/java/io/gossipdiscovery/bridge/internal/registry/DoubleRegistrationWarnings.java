@@ -14,8 +14,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Warns if callers lose something because a client is listed as the member that it also is. Not
- * thread-safe.
+ * Warns if an application is registered through both Eureka and gossip, and the gossip registration, which takes precedence, lacks a VIP, metadata or a status. Not thread-safe.
  */
 public final class DoubleRegistrationWarnings {
     /** Maximum number of warnings. Further cases are not logged. */
@@ -33,7 +32,9 @@ public final class DoubleRegistrationWarnings {
         cluster = new ClusterRegistrations(ClusterNode.of(node));
     }
 
-    /** Logs what the member lacks, once for each service and difference. */
+    /**
+     * Logs what a client's gossip registration lacks compared with its Eureka registration, once for each service and difference.
+     */
     public void check(EurekaRegistration client) {
         Instance member = cluster.memberInstanceOf(new Lease(client, client.instance()));
         List<String> lost = member == null ? List.of() : lost(client, member);

@@ -7,8 +7,7 @@ import io.gossipdiscovery.model.Instance;
 import java.util.Map;
 
 /**
- * What Eureka knows about an instance, and an {@link Instance} does not. Each value is a text, and
- * an empty one is absent. Only values that differ from those of Spring's client are stored.
+ * The fields of a Eureka registration that {@link Instance} has no place for. Values are strings, and an empty string means absent. Only values that differ from the defaults of Spring's Eureka client are stored.
  */
 public enum EurekaField {
     IP("ip"),
@@ -54,7 +53,7 @@ public enum EurekaField {
     }
 
     /**
-     * Returns the value that is not stored.
+     * Returns the default value of this field, which does not need to be stored.
      *
      * @param earlier has the fields that are declared before this one
      */

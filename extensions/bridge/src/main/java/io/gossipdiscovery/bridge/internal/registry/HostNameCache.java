@@ -87,7 +87,8 @@ public final class HostNameCache implements AutoCloseable {
                 version.incrementAndGet();
             }
         } catch (UnknownHostException e) {
-            // The last address stays: the name of a container ends with the container.
+            // Keep the last known address, because a container's name stops resolving as soon as
+            // the container stops.
         }
     }
 

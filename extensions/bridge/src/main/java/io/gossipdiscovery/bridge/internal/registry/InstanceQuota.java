@@ -31,10 +31,14 @@ public final class InstanceQuota {
 
     private record Use(String party, double size) {}
 
-    /** The results of the previous call, because measuring an instance means encoding it. */
+    /**
+     * Caches the sizes from the previous call, because measuring an instance requires encoding it.
+     */
     private Map<Instance, Use> measured = new IdentityHashMap<>();
 
-    /** Returns as how many ordinary instances this one counts, which is at least 1. */
+    /**
+     * Returns the size of an instance in units of one ordinary instance. The result is at least 1.
+     */
     public static double sizeOf(Instance instance) {
         double size =
                 Math.max(
@@ -80,8 +84,7 @@ public final class InstanceQuota {
     }
 
     /**
-     * Returns a party that could not add another instance like one that it has. A link reports that
-     * itself.
+     * Returns a party whose quota has no room for another instance like its existing ones. Links are skipped, because they report this themselves.
      */
     Optional<String> fullParty(Collection<Instance> instances) {
         Map<String, Double> usage = usage(instances);

@@ -16,7 +16,9 @@ public final class Lease {
     /** Time for which a client stays unlisted after its own node has gone, so that it can stop. */
     static final long STOP_SECONDS = 30;
 
-    /** The time for which a bridge announces a doubt before it releases the instance. */
+    /**
+     * How long a bridge announces an instance as expired or unreachable before it stops holding it.
+     */
     static final long SETTLE_SECONDS = 2;
 
     /** The metadata that the starter puts into both of an application's registrations. */
@@ -29,17 +31,18 @@ public final class Lease {
     @Nullable Holding holding;
 
     /**
-     * Whether the node must not hold the instance until the client speaks or a probe clears it. The
-     * lease still keeps an operator's status for a restart.
+     * Whether the instance stays unlisted until the client makes contact or a probe succeeds. The lease is kept, so that a status override survives a restart of the client.
      */
     boolean isDormant;
 
-    /** Whether only an old server has spoken for the client. */
+    /**
+     * Whether the client is known only from the list of an old Eureka server, and has not contacted this bridge.
+     */
     boolean isOnlyCopied;
 
     boolean isEnded;
 
-    /** The credential with which the client has last spoken to this bridge, or an empty string. */
+    /** The hash of the token that the client last sent to this bridge, or an empty string. */
     String credential = "";
 
     private Instance packed;
@@ -76,7 +79,9 @@ public final class Lease {
 
     void update(EurekaRegistration registration, Instance next) {
         if (!gossipId(next).equals(gossipId(packed))) {
-            memberSeconds = null; // another process
+            // This registration comes from a new process, so forget that the previous one was a
+            // member.
+            memberSeconds = null;
         }
         packed = next;
         durationSeconds = duration(registration);
@@ -88,17 +93,19 @@ public final class Lease {
         port.heard();
         isDormant = false;
         if (memberSeconds != null && now - memberSeconds > STOP_SECONDS) {
-            memberSeconds = null; // it runs on without gossip
+            // The client is still running although its node is gone, so stop treating it as a
+            // member.
+            memberSeconds = null;
         }
     }
 
-    /** Gives the client time to find this bridge. */
+    /** Extends the lease, so that a client of another server has time to switch to this bridge. */
     void extend(long now) {
         endSeconds = now + Math.max(durationSeconds, GRACE_SECONDS);
     }
 
     /**
-     * Keeps an overdue lease for another duration, so that it also outlasts the end of the fault.
+     * Extends an overdue lease during self-preservation, so that the client has time to renew it after the fault ends.
      */
     void preserve(long now) {
         preservedSeconds = now + durationSeconds;
@@ -117,9 +124,11 @@ public final class Lease {
         return now > endSeconds + 1 - durationSeconds / 3;
     }
 
-    /** A Eureka server also waits for twice the duration of the lease. */
+    /**
+     * Returns whether the lease has expired. As in a Eureka server, that takes twice the lease duration.
+     */
     boolean hasRunOut(long now) {
-        // The clock is rounded down.
+        // Add one second, because the lease clock is rounded down.
         return now > Math.max(preservedSeconds, endSeconds + durationSeconds) + 1;
     }
 
@@ -175,7 +184,9 @@ public final class Lease {
         return instance.metadata().getOrDefault(GOSSIP_ID, "");
     }
 
-    /** Compares the IP address too, because the instances behind a proxy share its name. */
+    /**
+     * Returns whether another instance has the same address. The IP address is compared too, because instances behind a proxy share its host name.
+     */
     boolean hasAddressOf(Instance other) {
         return other.port() == packed.port()
                 && other.host().equalsIgnoreCase(packed.host())

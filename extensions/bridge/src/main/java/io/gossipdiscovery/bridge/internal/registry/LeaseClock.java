@@ -2,9 +2,13 @@ package io.gossipdiscovery.bridge.internal.registry;
 
 import java.util.concurrent.TimeUnit;
 
-/** The time of leases. It stands still while heartbeats may be unable to reach the bridge. */
+/**
+ * The clock by which leases expire. It stops while heartbeats may be unable to reach the bridge.
+ */
 final class LeaseClock {
-    /** Maximum time that counts between two ticks. In the rest, the process was paused. */
+    /**
+     * The maximum time by which one tick advances the clock. A longer gap means that the process was paused.
+     */
     private static final long MAX_STEP_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private long lastNanos;
@@ -19,7 +23,7 @@ final class LeaseClock {
         lastNanos = nowNanos;
     }
 
-    /** Returns the whole seconds that have counted. */
+    /** Returns the current lease time in whole seconds. */
     long seconds() {
         return TimeUnit.NANOSECONDS.toSeconds(elapsedNanos);
     }

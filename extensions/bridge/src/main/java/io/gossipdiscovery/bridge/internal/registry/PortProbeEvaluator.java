@@ -30,7 +30,7 @@ final class PortProbeEvaluator {
     private boolean suspectsItself;
 
     /**
-     * Creates the judge for the clients of one bridge.
+     * Creates the evaluator for the clients of one bridge.
      *
      * @param leases a live view
      */
@@ -39,7 +39,9 @@ final class PortProbeEvaluator {
         this.probeNow = probeNow;
     }
 
-    /** Takes the result of a probe. Returns the leases whose ports have got a verdict by it. */
+    /**
+     * Records the result of a probe, and returns the leases whose ports are now confirmed to have failed.
+     */
     List<Lease> probed(Lease lease, Result result, long nowNanos) {
         PortState port = lease.port;
         if (result == Result.ACCEPTED) {
@@ -72,30 +74,37 @@ final class PortProbeEvaluator {
             }
         }
         hasOpenCases = !failing.isEmpty();
-        // No firewall makes a client close its connection at the moment when its port refuses.
+        // Ignore clients that closed their connection just as their port began to refuse. They have
+        // really stopped, because a firewall would not cause both.
         int lost = (int) failing.stream().filter(it -> !it.port.hasDisconnected()).count();
         int unknown = Math.max(0, Math.min(WITNESSES, working) - reached);
-        // One failure needs no witness, unless ports that have never worked point to a firewall.
+        // A single failure is accepted without a working port to compare with, unless ports that
+        // were never reachable suggest a firewall.
         boolean isCredible = lost + unknown <= Math.max(hasUnreached ? 0 : 1, reached);
         suspectsItself = lost > Math.max(1, working);
 
         List<Lease> judged = new ArrayList<>();
         for (Lease it : failing) {
             Verdict evidence = it.port.evidence();
-            // If its heartbeats are missing too, a port that refuses has ended after all.
+            // If the port refuses connections and the heartbeats are missing too, the client has
+            // really stopped.
             boolean hasEnded =
                     evidence == Verdict.REFUSED && it.holding != Holding.ELSEWHERE && reached > 0;
             if (evidence != Verdict.NONE && (isCredible || hasEnded)) {
                 it.port.verdict = evidence;
                 judged.add(it);
             } else if (suspectsItself || !isCredible && unknown == 0) {
-                it.port.excuse(); // otherwise, the first port that works again would confirm it
+                // Discard the failure. Otherwise, it would be confirmed as soon as the first other
+                // port recovers.
+                it.port.excuse();
             }
         }
         return judged;
     }
 
-    /** Returns whether so many ports fail that the bridge believes none of the failures. */
+    /**
+     * Returns whether so many ports fail that the bridge assumes a fault in its own network and ignores the failures.
+     */
     boolean suspectsItself() {
         return suspectsItself && leases.stream().anyMatch(it -> it.port.isFailing());
     }

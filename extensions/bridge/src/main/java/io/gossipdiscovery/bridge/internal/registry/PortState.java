@@ -18,7 +18,7 @@ final class PortState {
     /** A process has ended if its port refuses within this time of the end of its connection. */
     private static final long SAME_MOMENT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** The failure that the bridge believes. */
+    /** The kind of port failure that the bridge has confirmed, if any. */
     enum Verdict {
         NONE,
         REFUSED,
@@ -27,18 +27,24 @@ final class PortState {
 
     Verdict verdict = Verdict.NONE;
 
-    /** The number of ports that had begun to fail when this one last accepted a connection. */
+    /**
+     * The value of the evaluator's failure counter when this port last accepted a connection. It shows whether the port has worked since another one began to fail.
+     */
     long acceptedAfter;
 
     private boolean hasWorked;
 
-    /** Whether a failure counts although no probe has worked, until the client speaks. */
+    /**
+     * Whether failed probes count even though none has succeeded yet. This is reset when the client makes contact.
+     */
     private boolean isExpectedOpen;
 
     /** How the latest probe has failed, or null if it has not. */
     private @Nullable Result failure;
 
-    /** The number of such failures in a row that no fault of the bridge explains. */
+    /**
+     * The number of consecutive failed probes that cannot be attributed to the bridge's own network.
+     */
     private int failures;
 
     private long failingSinceNanos;
@@ -52,7 +58,7 @@ final class PortState {
         return hasWorked && failure == null && verdict == Verdict.NONE;
     }
 
-    /** Returns whether the probes fail, and the bridge has not believed that yet. */
+    /** Returns whether probes are failing, but the failure is not confirmed yet. */
     boolean isFailing() {
         return failure != null && verdict == Verdict.NONE;
     }
@@ -83,7 +89,8 @@ final class PortState {
         hasWorked = true;
         failure = null;
         failures = 0;
-        // After a refusal, another process may have the port. Only the client can tell.
+        // A successful probe clears only a timeout. After a refused connection, another process may
+        // have taken the port, so the client itself must make contact.
         if (verdict == Verdict.SILENT) {
             verdict = Verdict.NONE;
         }
@@ -109,7 +116,9 @@ final class PortState {
         }
     }
 
-    /** Records a heartbeat. It refutes a verdict, and then only a probe that works counts again. */
+    /**
+     * Records a heartbeat. This clears a confirmed failure, and further failures are ignored until a probe has succeeded again.
+     */
     void heard() {
         disconnectedNanos = null;
         isExpectedOpen = false;

@@ -36,9 +36,7 @@ import java.util.stream.Stream;
  * does no I/O and is not thread-safe.
  *
  * <p>Bridges share only the catalog. Each has a lease of its own for the clients that talk to it,
- * and says in the {@link Holding} of its copy what it knows. The copy with the best news counts. So
- * missing heartbeats and failed probes are only one observer's doubt, which makes an instance a
- * last resort that each node checks for itself. Only a request withdraws the copies of all bridges.
+ * and says in the {@link Holding} of its copy what it knows. The most favorable state wins. Missing heartbeats or failed probes at one bridge therefore make an instance at worst a last resort, which each node then checks for itself. Only an explicit request removes it from all bridges.
  *
  * <p>If the node cannot hold an instance, a method throws a {@link HttpStatusException} and changes nothing.
  */
@@ -54,7 +52,9 @@ public final class Registry {
     private final LeaseClock clock;
     private final Map<Instance.Key, Lease> leases = new LinkedHashMap<>();
 
-    /** The latest keys that lost their address to another one, up to the capacity. */
+    /**
+     * The keys of instances that were recently withdrawn because another instance registered at their address.
+     */
     private final Set<Instance.Key> replaced =
             Collections.newSetFromMap(new LruMap<>(InstanceQuota.TOTAL));
 
@@ -127,13 +127,16 @@ public final class Registry {
         if (known == null || known.isOutdated(dirty)) {
             return null;
         }
-        Instance theirs = cluster.heldByOthers(key); // may differ after a partition
+        // Another bridge's version of the registration may differ after a network partition.
+        Instance theirs = cluster.heldByOthers(key);
         if (theirs != null && EurekaRegistration.unpack(theirs).isOutdated(dirty)) {
             return null;
         }
         Lease lease = leases.containsKey(key) ? leases.get(key) : put(known);
         if (lease.isDormant) {
-            requireRoom(known); // its party may have used the room for another instance
+            // Check the quota again, because the party may have used it for another instance in the
+            // meantime.
+            requireRoom(known);
         }
         heard(lease);
         lease.isOnlyCopied = false;
@@ -183,7 +186,9 @@ public final class Registry {
             heard(lease);
             replaceOthersAtAddress(lease);
         } else if (old != null && old.port.verdict != Verdict.NONE) {
-            lease = old; // unlike a heartbeat, the old server's list refutes no probe
+            // Unlike a heartbeat, an entry in the old server's list does not override a failed
+            // probe.
+            lease = old;
         } else {
             lease = renew(listed.key(), 0);
         }
@@ -259,7 +264,7 @@ public final class Registry {
     }
 
     /**
-     * Returns a registration that is hidden by its member, or is so new that the catalog lacks it.
+     * Returns a registration that is not in the catalog, either because the client is listed as a member or because it has only just registered.
      */
     public @Nullable EurekaRegistration findUnlisted(Instance.Key key) {
         boolean isNew = node.held().get(key).isPresent() && cluster.client(key).isEmpty();
@@ -277,7 +282,9 @@ public final class Registry {
             Instance theirs = entry.instance();
             if (entry.isOrphan()) {
                 if (isDoubted(entry)) {
-                    continue; // each node checks it for itself, until its client speaks again
+                    // Do not take this instance over. Each node checks its port until the client
+                    // makes contact again.
+                    continue;
                 }
                 Lease lease = leases.get(theirs.key());
                 if (lease == null || !isCurrent(lease)) {
@@ -315,7 +322,7 @@ public final class Registry {
         }
     }
 
-    /** Lets the time of the leases pass. Call it at least once a second. */
+    /** Advances the lease clock and expires leases. Call it at least once per second. */
     public void tick(long nowNanos) {
         clock.tick(nowNanos, node.isIsolated());
         boolean hasDeadHolder = cluster.hasDeadHolder();
@@ -325,9 +332,12 @@ public final class Registry {
                 continue;
             }
             if (hasDeadHolder && lease.port.verdict == Verdict.NONE) {
-                lease.extend(clock.seconds()); // its heartbeats may have gone there
+                // Extend the lease, because the client may have sent its heartbeats to the bridge
+                // that failed.
+                lease.extend(clock.seconds());
             }
-            // An expired copy would take the place of another bridge's copy when that bridge stops.
+            // Drop a lease that is being renewed at another bridge. Otherwise, this bridge's
+            // expired copy would take effect when that bridge stops.
             if (lease.holding == Holding.OVERDUE
                             && cluster.isRenewedElsewhere(lease.instance().key())
                     || isPreserving && lease.isListed() && !lease.isExpired()) {
@@ -358,7 +368,9 @@ public final class Registry {
         }
     }
 
-    /** Time alone ends a lease only if the bridge has no other way to learn about the client. */
+    /**
+     * Returns whether a lease should be removed. Expiry alone is enough only if the bridge has no other way to check the client.
+     */
     private boolean hasEnded(Lease lease) {
         long now = clock.seconds();
         return lease.isListed()
@@ -379,7 +391,9 @@ public final class Registry {
                 && (lease.port.verdict == Verdict.REFUSED || lease.isOverdue(now));
     }
 
-    /** Announces what time or a probe has changed, unless another bridge has a newer process. */
+    /**
+     * Announces a lease's new state after a timeout or a probe, unless another bridge has a newer registration.
+     */
     private void follow(Lease lease) {
         if (lease.holding == lease.wanted(clock.seconds()) || !isCurrent(lease)) {
             return;
@@ -407,13 +421,16 @@ public final class Registry {
         if (result == TcpProbe.Result.ACCEPTED) {
             lease.isDormant &= lease.port.verdict != Verdict.NONE;
             if (lease.isExpired() && cluster.unreachableForOthers().contains(lease.instance())) {
-                lease.extend(clock.seconds()); // its heartbeats may go to that bridge
+                // Extend the lease, because the client may be sending its heartbeats to the other
+                // bridge.
+                lease.extend(clock.seconds());
             }
             follow(lease);
         } else if (!lease.port.hasWorked()
                 && lease.port.verdict == Verdict.NONE
                 && (lease.isDormant || cluster.unreachableForOthers().contains(lease.instance()))) {
-            // This bridge has never reached the client, so it follows one that has.
+            // This bridge has never reached the client, so it adopts the verdict of a bridge that
+            // has.
             lease.port.verdict = Verdict.REFUSED;
             believeFailure(lease);
         }
@@ -435,7 +452,7 @@ public final class Registry {
     }
 
     /**
-     * Says in English why the bridge keeps clients that it cannot confirm. Empty if it does not.
+     * Returns a human-readable reason why the bridge is in self-preservation, or empty if it is not.
      */
     public Optional<String> suspicion() {
         if (verdicts.suspectsItself()) {
@@ -447,7 +464,9 @@ public final class Registry {
                 .filter(any -> isPreserving);
     }
 
-    /** Applies the node's rule for hosts to what a client has sent. */
+    /**
+     * Validates the hosts in a client's registration by the same rules as the node's own instances.
+     */
     private EurekaRegistration checked(EurekaRegistration sent) {
         Optional<String> problem = Instances.hostProblem(sent.instance(), node.self().address());
         if (problem.isPresent()) {
@@ -490,7 +509,8 @@ public final class Registry {
         Lease lease = newLease(registration, packed);
         if (cluster.isAlsoMember(lease) || cluster.wasMember(lease)) {
             lease.seenAsMember(clock.seconds());
-            node.held().withdraw(packed.key()); // of an earlier process with this id
+            // Withdraw the instance of an earlier process that had the same id.
+            node.held().withdraw(packed.key());
         }
         apply(lease);
         add(lease);
@@ -552,13 +572,12 @@ public final class Registry {
         try {
             change.run();
         } catch (HttpStatusException e) {
-            // The bridge is stopping, or has counted that it is full.
+            // The bridge is stopping or full. The latter case is already recorded in the counters.
         }
     }
 
     /**
-     * Withdraws the instances that had the address before a restart with a new id. It does so only
-     * once for each: one that comes back runs too, and the two must not remove each other for ever.
+     * Withdraws other instances at the same address, which are left over from a restart with a new id. Each is withdrawn only once: if it registers again, it is really running, and the two must not keep removing each other.
      */
     private void replaceOthersAtAddress(Lease lease) {
         Instance next = lease.instance();

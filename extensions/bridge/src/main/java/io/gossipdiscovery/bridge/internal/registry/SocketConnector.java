@@ -70,7 +70,9 @@ public final class SocketConnector implements ClientPortMonitor.Connector {
         return result;
     }
 
-    /** Netty reports a timeout as a subclass of the exception for a refused connection. */
+    /**
+     * Classifies a failed connection. Netty's timeout exception needs special care, because it extends the one for a refused connection.
+     */
     static Result failure(Throwable cause) {
         return cause instanceof ConnectTimeoutException ? Result.NO_REPLY : Result.ofFailure(cause);
     }

@@ -3,9 +3,7 @@ package io.gossipdiscovery.bridge.internal.runtime;
 import io.gossipdiscovery.GossipDiscovery;
 
 /**
- * Tells whether a bridge may deny that a service exists. It may not while a seed is missing and it
- * has met no application, because it may have found only itself and other bridges. After an error,
- * clients keep the addresses that they have. Thread-safe.
+ * Decides whether a bridge has found its cluster, and may therefore answer that a service does not exist. While a seed is missing and no application has been seen, it may know only other bridges. It then answers with an error, so that clients keep their addresses. Thread-safe.
  */
 public final class ClusterJoinCheck {
 

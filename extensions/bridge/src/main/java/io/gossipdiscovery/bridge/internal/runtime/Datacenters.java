@@ -15,7 +15,9 @@ public final class Datacenters {
     private final BridgeConfig config;
     private List<String> others = List.of();
 
-    /** Stays if all link nodes have ended, because clients still ask for it. */
+    /**
+     * The name of this site. It is remembered after all link nodes have stopped, because clients still ask for it.
+     */
     private Optional<String> home = Optional.empty();
 
     public Datacenters(BridgeConfig config) {
@@ -32,7 +34,7 @@ public final class Datacenters {
         return home;
     }
 
-    /** Returns the name that answers have for this cluster. */
+    /** Returns the datacenter name under which this cluster appears in responses. */
     public String own() {
         return config.hasDatacenter() ? config.datacenter() : home.orElse(config.datacenter());
     }

@@ -7,7 +7,7 @@ import io.gossipdiscovery.model.Instance;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/** What all APIs do with the instances of other sites. */
+/** Helper methods with which the bridge's APIs present the instances of other sites. */
 public final class RemoteInstances {
     private RemoteInstances() {}
 
@@ -28,7 +28,8 @@ public final class RemoteInstances {
         try {
             return named.withMetadata(view.metadata());
         } catch (IllegalArgumentException e) {
-            return named; // its metadata is full
+            // The metadata is at its size limit, so the site cannot be added to it.
+            return named;
         }
     }
 }

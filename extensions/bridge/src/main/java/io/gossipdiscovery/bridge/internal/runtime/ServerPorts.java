@@ -26,9 +26,7 @@ import java.util.function.Consumer;
 /** Opens the ports of a bridge. They close with its event loop. Do not call it on that loop. */
 public final class ServerPorts {
     /**
-     * The connections that are accepted in one turn of the event loop. The kernel's queue knows no
-     * parties, so it should stay short. The number is below the limit for strangers, so each
-     * connection is read before newer ones can displace it.
+     * The maximum number of connections accepted in one event loop iteration. It is high enough to keep the kernel's queue short, which is not fair between clients. It is below the limit for unauthenticated connections, so each one is read before newer ones can evict it.
      */
     private static final int ACCEPTS_AT_ONCE = 128;
 
@@ -118,7 +116,9 @@ public final class ServerPorts {
         return await("The bridge", api.toString(), address, bind);
     }
 
-    /** Does the same for any server. The error names it and its setting. */
+    /**
+     * Waits until the port of any server is open, and returns its address. The error message names the server and its setting.
+     */
     public static InetSocketAddress await(
             String server, String setting, InetSocketAddress address, ChannelFuture bind) {
         if (!bind.awaitUninterruptibly().isSuccess()) {

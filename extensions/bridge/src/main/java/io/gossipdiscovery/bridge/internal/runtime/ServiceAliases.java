@@ -14,9 +14,7 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * The further names by which clients find a service: Consul's tags, or Eureka's VIP addresses. A
- * remote instance inherits those that all local ones have. They stay known after the last local one
- * has ended. Not thread-safe.
+ * Tracks the aliases of services, which are Consul tags or Eureka VIP addresses. An instance of another site inherits the aliases that all local instances share, even after the last of them has stopped. Not thread-safe.
  */
 public final class ServiceAliases {
     /** Maximum number of services. At the limit, the one that was not used lately is forgotten. */
@@ -33,7 +31,7 @@ public final class ServiceAliases {
         this.namesOf = namesOf;
     }
 
-    /** Call it after each change of the catalog. */
+    /** Updates the aliases. Must be called after each change of the catalog. */
     public void update(Catalog catalog) {
         if (catalog.version() <= catalogVersion || catalog.sites().isEmpty()) {
             return;
@@ -65,7 +63,7 @@ public final class ServiceAliases {
     }
 
     /**
-     * Returns the further names of an instance. An import has none if the client has asked for a
+     * Returns the aliases of an instance. An import has none if the client has asked for a
      * name such as {@code orders--west}.
      */
     public List<String> of(String askedName, CatalogEntry entry) {

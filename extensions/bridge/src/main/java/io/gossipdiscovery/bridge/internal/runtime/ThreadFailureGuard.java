@@ -29,7 +29,9 @@ public final class ThreadFailureGuard {
         }
     }
 
-    /** The owner of the process decides what happens. An agent exits after a fatal error. */
+    /**
+     * Reports a failure and leaves the reaction to the hosting process. An agent, for example, exits after a fatal error.
+     */
     private static void report(Throwable failure) {
         Thread thread = Thread.currentThread();
         thread.getUncaughtExceptionHandler().uncaughtException(thread, failure);

@@ -38,7 +38,9 @@ abstract class ClusterCommand implements Callable<Integer> {
         /** Maximum number of names in a text. Further ones are only counted. */
         private static final int MAX_NAMES = 5;
 
-        /** Returns this answer with a line for each problem. Any problem makes the answer no. */
+        /**
+         * Returns a copy with a line for each problem. If there is any, the command's check counts as failed.
+         */
         Answer with(List<Problem> problems) {
             List<String> lines = new ArrayList<>(text);
             problems.forEach(it -> lines.add(it.text()));

@@ -170,7 +170,9 @@ public final class Gossip implements Callable<Integer>, SharedOptions {
                         });
     }
 
-    /** Keeps picocli from reading an {@code @file} after {@code --}. It removes the added sign. */
+    /**
+     * Escapes {@code @file} arguments after {@code --}, so that picocli passes them on instead of expanding them.
+     */
     private static String[] withoutFilesAfterOptions(String[] arguments) {
         String[] escaped = arguments.clone();
         int end = List.of(arguments).indexOf("--");
@@ -252,7 +254,7 @@ public final class Gossip implements Callable<Integer>, SharedOptions {
     }
 
     /**
-     * Returns the data as JSON in one line, or the text. Escapes both, because nodes send texts.
+     * Formats an answer as single-line JSON or as text. Both are escaped, because they contain untrusted strings from the nodes.
      */
     String format(Answer answer) {
         return isJson

@@ -58,7 +58,9 @@ final class MembersCommand extends ClusterCommand {
                 .toList();
     }
 
-    /** A node removes its instances before it leaves, so their names come from the past. */
+    /**
+     * Returns the names of a member's instances. A node deregisters them before it leaves, so the recently ended instances are consulted too.
+     */
     private static List<String> names(
             Member member, RecentlyEndedInstances recentlyEnded, List<Site> sites) {
         boolean isNameless = !member.status().isLive() && member.instances().isEmpty();

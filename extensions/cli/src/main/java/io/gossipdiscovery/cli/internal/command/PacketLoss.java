@@ -23,7 +23,9 @@ final class PacketLoss {
     /** A sender and a receiver: nodes, or groups of nodes such as {@code 10.0.3.*}. */
     record Pair(String from, String to) {}
 
-    /** The groups that each lost pair belongs to. The pair itself is first. */
+    /**
+     * For each pair of nodes with packet loss, the pair itself followed by the larger groups that contain it.
+     */
     private final List<List<Pair>> lost = new ArrayList<>();
 
     private final Map<Pair, Integer> losses = new HashMap<>();
@@ -32,9 +34,9 @@ final class PacketLoss {
     private int size;
 
     /**
-     * Adds a node that has sent packets, and their receiver.
+     * Records whether packets from one node reach another.
      *
-     * @param nanos when the packet was sent that is lost, or when the last one arrived
+     * @param nanos when the lost packet was sent, or when the last one arrived
      */
     void add(Address from, Address to, boolean isLost, long nanos) {
         size++;

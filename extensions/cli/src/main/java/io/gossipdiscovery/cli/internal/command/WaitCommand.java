@@ -77,7 +77,8 @@ final class WaitCommand extends ClusterCommand {
                 }
             } catch (ClusterClient.NoAnswerException e) {
                 if (isLast) {
-                    throw e; // until then, the first node may be starting
+                    // Give up only after the timeout, because the first node may still be starting.
+                    throw e;
                 }
             }
             Thread.sleep(INTERVAL_MILLIS);
@@ -154,7 +155,7 @@ final class WaitCommand extends ClusterCommand {
         return Router.create().withoutFailover().route(view.catalog(), service);
     }
 
-    /** Returns how many healthy instances a node knows. A fallback does not count. */
+    /** Returns how many healthy instances a node knows. Last resorts do not count. */
     private long count(ClusterView view) {
         Route route = route(view);
         return route.isFallback()

@@ -76,7 +76,7 @@ public final class AgentCommand implements Callable<Integer> {
             description = "With fewer instances of that --service, another site helps out")
     private Map<String, Integer> minInstances = Map.of();
 
-    // The method setting reads the next options by their names.
+    // The following options are looked up by name in setting().
 
     @Option(
             names = "--eureka",
@@ -197,8 +197,7 @@ public final class AgentCommand implements Callable<Integer> {
     }
 
     /**
-     * Runs a step whose errors name settings of the links, which have other options than those of
-     * the bridge.
+     * Runs a step that configures the links, and translates the setting names in its errors to the link options.
      */
     private static <T> T ofLinks(Supplier<T> step) {
         try {

@@ -20,15 +20,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A service at a fixed address, which an agent holds while it can connect. So it is listed as long
- * as any agent can. Not thread-safe.
+ * A service at a fixed address, which an agent announces while it can connect to it. The service stays listed as long as at least one agent reaches it. Not thread-safe.
  */
 final class FixedAddressService {
 
     /**
-     * The number of failed probes for which the agent announces that it cannot reach another
-     * machine, before it releases the service. The fault may be its own, so each node then checks
-     * for itself.
+     * The number of failed probes during which a service on another machine is announced as unreachable before it is released. The agent's own network may be at fault, so this makes each node check the service itself.
      */
     private static final int DOUBTED_PROBES = 2;
 
@@ -44,7 +41,7 @@ final class FixedAddressService {
     private @Nullable Boolean wasUp;
 
     /**
-     * Holds nothing yet.
+     * Parses the option without announcing the service yet.
      *
      * @param option {@code NAME=PORT} or {@code NAME=HOST:PORT}
      * @throws IllegalArgumentException if it is wrong
@@ -53,7 +50,9 @@ final class FixedAddressService {
         this(node, option, Map.of());
     }
 
-    /** Also states the instances that a service needs, by its name in lower case. */
+    /**
+     * Creates a service that also announces its minimum number of instances, which is looked up in the map by lower-case name.
+     */
     FixedAddressService(GossipDiscovery node, String option, Map<String, Integer> minInstances) {
         Matcher parts = OPTION.matcher(option.toLowerCase(Locale.ROOT));
         if (!parts.matches() || Integer.parseInt(parts.group(4)) == 0) {
@@ -77,7 +76,8 @@ final class FixedAddressService {
         Map<String, String> metadata =
                 new HashMap<>(SiteOptions.minInstances(minInstances.get(parts.group(1))));
         if (holding == Holding.BESIDE) {
-            metadata.putAll(NodeAccess.inspect(node).config().labels()); // the zone
+            // Copy the node's labels, which contain the zone.
+            metadata.putAll(NodeAccess.inspect(node).config().labels());
         }
         instance = Instance.of(parts.group(1), id, host, port).withMetadata(metadata);
     }
@@ -121,7 +121,8 @@ final class FixedAddressService {
 
     private void hold() {
         doubts = 0;
-        // Two agents would replace each other's different copies for ever.
+        // Do not override another agent's different version of the instance, or the two would keep
+        // replacing each other's.
         if (listed().filter(it -> !it.isOrphan() && !isEqual(it)).isEmpty()) {
             node.held().hold(instance, holding);
         }

@@ -26,7 +26,9 @@ final class HeapShrinker {
                 .scheduleWithFixedDelay(new HeapShrinker()::shrink, 0, 1, TimeUnit.SECONDS);
     }
 
-    /** Collects only after the heap has doubled, so a heap that cannot shrink costs one pause. */
+    /**
+     * Runs a garbage collection, but only after the heap has doubled, so that a heap that cannot shrink causes just one pause.
+     */
     private void shrink() {
         if (Runtime.getRuntime().totalMemory() > limit) {
             System.gc();

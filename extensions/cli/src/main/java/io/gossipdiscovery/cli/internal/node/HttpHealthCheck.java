@@ -16,9 +16,13 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
-/** Asks the program whether it is healthy. Keeps no connection, and follows no redirect. */
+/**
+ * Checks the health of the child program over HTTP, without keeping connections open or following redirects.
+ */
 final class HttpHealthCheck {
-    /** Time after which a question has no answer. Long, because a busy server is not down. */
+    /**
+     * The timeout of a health check. It is generous, so that a busy server is not reported as down.
+     */
     static final int ANSWER_MILLIS = 10_000;
 
     /** Bytes of an answer that are read, so that the program can finish writing it. */
@@ -27,7 +31,7 @@ final class HttpHealthCheck {
     private final URI uri;
 
     /**
-     * Asks nothing yet.
+     * Creates a health check without sending a request yet.
      *
      * @throws IllegalArgumentException if the path is invalid
      */
@@ -69,7 +73,9 @@ final class HttpHealthCheck {
         return uri.getPath();
     }
 
-    /** Accepts any certificate: the server is our own child, and the question has no secret. */
+    /**
+     * Accepts any certificate. This is safe because the server is our own child process and the request contains no secret.
+     */
     private static final class AnyCertificate implements X509TrustManager {
         static final SSLSocketFactory SOCKETS = sockets();
 

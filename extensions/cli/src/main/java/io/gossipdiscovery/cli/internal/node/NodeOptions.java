@@ -68,7 +68,8 @@ final class NodeOptions {
      * @throws IllegalArgumentException if an option is wrong. The message names it
      */
     GossipDiscovery start(SharedOptions shared) {
-        // Netty needs it only for the names of channels, and warns if it finds no network card.
+        // Set a fixed machine id. Netty uses it only for channel ids, and would log a warning if it
+        // finds no network interface.
         System.setProperty("io.netty.machineId", "02:00:00:00:00:01");
         try {
             return start(config(shared));
@@ -170,7 +171,9 @@ final class NodeOptions {
         }
     }
 
-    /** Replaces the names of the core's settings. */
+    /**
+     * Replaces the core's setting names in an error message with the corresponding command line options.
+     */
     private static String withOptionNames(String message) {
         return message.replace("Set security.key to", "Set --key-file or security.key to")
                 .replace("security.key-file", "--key-file")

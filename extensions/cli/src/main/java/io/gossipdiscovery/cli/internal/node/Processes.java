@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What Java's API for processes lacks. */
+/** Process operations that the JDK does not provide, such as sending signals. */
 final class Processes {
     // Positions in /proc/PID/stat, after the name of the program.
     private static final int STATE = 0;
@@ -54,7 +54,9 @@ final class Processes {
         }
     }
 
-    /** Returns false also if the process has ended, but nobody has asked for its exit code. */
+    /**
+     * Returns whether a process is running. A zombie process, whose exit code has not been collected, counts as ended.
+     */
     static boolean isRunning(ProcessHandle process) {
         return process.isAlive() && stat(process).filter(it -> it[STATE].equals("Z")).isEmpty();
     }

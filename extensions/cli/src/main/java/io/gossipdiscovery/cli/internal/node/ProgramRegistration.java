@@ -21,7 +21,9 @@ import java.util.stream.Stream;
 final class ProgramRegistration {
     private static final Logger log = BackgroundLog.getLogger(ProgramRegistration.class);
 
-    /** Time between two checks, and the same until the port accepts for the first time. */
+    /**
+     * The interval between two checks of the program. A shorter one applies until its port accepts the first connection.
+     */
     private static final long CHECK_MILLIS = 1_000;
 
     private static final long FIRST_CHECK_MILLIS = 100;
@@ -123,7 +125,9 @@ final class ProgramRegistration {
         }
     }
 
-    /** Asks the server's address last, because the program may just have begun to listen. */
+    /**
+     * Returns whether the program listens only on loopback. The external address is probed last, because the program may have just started to listen.
+     */
     private boolean listensOnlyOnLoopback() {
         return Stream.of("127.0.0.1", "::1")
                         .filter(host -> !Address.of(host, server.port()).equals(server))

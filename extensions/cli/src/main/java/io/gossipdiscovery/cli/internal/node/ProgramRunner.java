@@ -27,7 +27,7 @@ final class ProgramRunner {
     /** ENOENT in the message of Java 17, and of later versions. */
     private static final Pattern NO_SUCH_FILE = Pattern.compile("error(=|: )2\\b");
 
-    /** Time between two looks at processes that the program has left behind. */
+    /** The polling interval while waiting for processes that the program has left behind. */
     private static final long LOOK_MILLIS = 50;
 
     /** If the program ends by itself, the wait for these processes ends after this time. */
@@ -37,7 +37,9 @@ final class ProgramRunner {
     private final Duration lastCalls;
     private final @Nullable Duration killAfter;
 
-    /** What has happened. Only the thread in {@link #run} acts on it, and uses the fields below. */
+    /**
+     * The queue of events, such as signals. Only the thread in {@link #run} handles them and accesses the fields below.
+     */
     private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
 
     /** The processes that the program has started, as of the last second. */
@@ -56,7 +58,7 @@ final class ProgramRunner {
     }
 
     /**
-     * Starts nothing yet.
+     * Creates a runner without starting the program.
      *
      * @param lastCalls time between the drain and the signal
      * @param killAfter time between the signal and SIGKILL. Null for no limit
@@ -83,7 +85,9 @@ final class ProgramRunner {
             child.onExit().thenRun(() -> events.add(any -> {}));
             while (child.isAlive()) {
                 descendants.removeIf(it -> !it.isAlive());
-                child.descendants().forEach(descendants::add); // after a crash, it has none
+                // Record the descendants now, because they cannot be found after the program has
+                // crashed.
+                child.descendants().forEach(descendants::add);
                 Event event = events.poll(1, TimeUnit.SECONDS);
                 if (event != null) {
                     event.happen(child);
@@ -98,7 +102,7 @@ final class ProgramRunner {
     }
 
     /**
-     * Takes a signal. Thread-safe.
+     * Handles a signal that this process has received. Thread-safe.
      *
      * @param name such as {@code TERM}
      * @param hasReachedChild whether the program has received it too, so that it must not get it
@@ -152,7 +156,7 @@ final class ProgramRunner {
     }
 
     /**
-     * Stops what the program has left behind. A shell ends on SIGTERM, but its command does not.
+     * Stops the processes that the program has left behind. For example, a shell exits on SIGTERM without stopping its child.
      */
     private void stopDescendants(Process child) throws InterruptedException {
         descendants.forEach(ProcessHandle::destroy);

@@ -75,7 +75,9 @@ public final class EventJson {
                 .toArray(MapperFeature[]::new);
     }
 
-    /** Lets values of the type travel in another form. */
+    /**
+     * Registers a serializer and a deserializer that convert a type to and from another JSON representation.
+     */
     private static <T, F> void store(
             SimpleModule module,
             Class<T> type,

@@ -10,20 +10,24 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * The interceptors that follow the load balancer. Spring Framework 6 takes them from an iterator,
+ * Ensures that a retry runs the interceptors that follow the load balancer. Spring Framework 6 takes them from an iterator,
  * so a retry would skip them, and would lack a token, for example. It has no API to change that. If
  * its private fields are not as expected, a request gets no retry.
  */
 final class LaterInterceptors {
     private LaterInterceptors() {}
 
-    /** Returns what lets the next attempt run the interceptors again, or null if nothing can. */
+    /**
+     * Returns an action that resets the interceptor chain for a retry, or null if that is not possible.
+     */
     static @Nullable Runnable mark(LoadBalancerRequest<?> call) {
         try {
             Object execution = read(read(call, "clientHttpRequestData"), "execution");
             Field position = field(execution, "iterator");
             Iterator<?> later = (Iterator<?>) position.get(execution);
-            position.set(execution, later); // if this is not allowed, it fails before any change
+            // Write the field once now, so that missing access rights are detected before anything
+            // has changed.
+            position.set(execution, later);
             List<Object> interceptors = new ArrayList<>();
             later.forEachRemaining(interceptors::add);
             Runnable rewind =

@@ -1,4 +1,4 @@
-/* Mouse, keys and links. One listener for each kind of event, for the whole page. */
+/** Handles mouse, keyboard and link events, with one page-wide listener for each kind of event. */
 
 import { toggleFact } from './facts/search.js';
 import { closestTo, element, focusOn } from './lib/dom.js';
@@ -67,12 +67,13 @@ export function clicked(event) {
         ACTIONS[name](target.dataset[name] ?? '', target);
     }
     if (name && document.activeElement === document.body) {
-        focusOn(document.querySelector('.counts button'), { preventScroll: true }); // what was clicked is gone
+        // The clicked element no longer exists, so move the focus elsewhere.
+        focusOn(document.querySelector('.counts button'), { preventScroll: true });
     }
 }
 
 /**
- * The address of this page answers browsers with this page, so the link contains the JSON itself.
+ * Opens the raw JSON. The link embeds the data, because the endpoint's URL would give a browser this HTML page again.
  *
  * @param {HTMLElement} link
  */

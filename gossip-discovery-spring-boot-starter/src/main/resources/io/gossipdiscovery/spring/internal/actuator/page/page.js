@@ -53,7 +53,7 @@ export function readLocation() {
 }
 
 /**
- * Puts the state into the address. The Back button returns to where an explanation was opened.
+ * Stores the page state in the URL, so that the Back button returns to the view from which an explanation was opened.
  *
  * @param {boolean} isNewEntry
  */
@@ -135,7 +135,7 @@ export function memberToCompare() {
     return page.comparedWith || page.cluster?.others.find(member => member.agrees === false)?.name;
 }
 
-/** Draws the page. What is under the pointer stays there, even if something above it grows. */
+/** Draws the page. The element under the mouse pointer stays in place, even if content above it grows. */
 export function draw() {
     const anchor = elementUnderPointer();
     const top = anchor?.getBoundingClientRect().top ?? 0;

@@ -1,8 +1,8 @@
-/* Where the mouse pointer is, so that the page can keep its place below it. */
+/** Tracks the mouse pointer, so that redrawing the page does not move the content under it. */
 
 import { SECOND } from './facts/text.js';
 
-/** The pointer counts as resting after this time. Then the page need not keep its place. */
+/** After the pointer has not moved for this long, the content under it no longer has to stay in place. */
 const POINTER_RESTS = 10 * SECOND;
 
 export const pointer = { x: 0, y: 0, movedAt: -Infinity };

@@ -27,7 +27,8 @@ let timer;
 async function ask(path) {
     const response = await fetch(location.pathname.replace(/\/$/, '') + path, {
         headers: { Accept: 'application/json' },
-        cache: 'no-store', // otherwise the Back button could show the JSON
+        // Without this, the Back button could show the cached JSON instead of the page.
+        cache: 'no-store',
         signal: AbortSignal.timeout(TIMEOUT),
     });
     if (!response.ok) {
@@ -48,7 +49,8 @@ const askDifferences = /** @type {(path: string) => Promise<DifferencesDescripto
 export async function refresh() {
     clearTimeout(timer);
     if (document.hidden) {
-        return; // until the browser shows this page again
+        // Polling resumes when the page becomes visible again.
+        return;
     }
     const version = page.report?.version;
     const answer = await askReport(version ? `?version=${encodeURIComponent(version)}` : '').catch(
@@ -57,7 +59,8 @@ export async function refresh() {
     clearTimeout(timer);
     timer = setTimeout(refresh, INTERVAL);
     if (answer instanceof Error) {
-        const failure = answer.name === 'Error' ? answer.message : ''; // other errors have texts of the browser
+        // Show only our own error messages, not those that the browser generates.
+        const failure = answer.name === 'Error' ? answer.message : '';
         change({ failedSince: page.failedSince ?? nodeTime(), failure });
     } else {
         receive(answer);
@@ -66,7 +69,8 @@ export async function refresh() {
 }
 
 /**
- * An answer without members means that only the figures of this node and of its calls have changed.
+ * Merges a response into the page state. A response without members only updates the statistics of this node and its
+ * calls.
  *
  * @param {ClusterDescriptor} answer
  */
@@ -118,7 +122,8 @@ async function readDetails(member, before, read, store) {
         : (instance?.node ?? page.cluster?.members.find(it => it.name === member)?.address);
     const request = { isFor: member, askedAt: performance.now(), version: page.report?.version };
     const last = before?.isFor === member ? before.answer : undefined;
-    store({ ...request, answer: last }); // so that there is no second request before the answer
+    // Record the request now, so that it is not sent again while the response is pending.
+    store({ ...request, answer: last });
     if (address) {
         // If this fails, the last answer stays, and the next refresh says that this node does not answer.
         const answer = await read(`/${encodeURIComponent(address)}`).catch(() => last);

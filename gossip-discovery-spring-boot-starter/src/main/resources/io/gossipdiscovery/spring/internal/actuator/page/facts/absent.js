@@ -1,4 +1,4 @@
-/* Words for the services without a running instance. */
+/** Builds the descriptions of services that have no running instance. */
 
 import { failoverState } from './sites.js';
 import { clock, listOf } from './text.js';
@@ -6,7 +6,7 @@ import { clock, listOf } from './text.js';
 /** @import { AbsentService, Cluster } from '../types.js' */
 
 /**
- * Returns the shape of a service, and its state in a few words.
+ * Returns the icon and a short state label for a service without instances.
  *
  * @param {AbsentService} service
  */

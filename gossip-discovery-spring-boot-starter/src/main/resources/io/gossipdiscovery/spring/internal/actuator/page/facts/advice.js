@@ -47,7 +47,8 @@ export function whoIsAffected(it, cluster, calls) {
 }
 
 /**
- * Returns hints with a text. `isCause` marks what may be the cause. The other hints name what works.
+ * Returns troubleshooting hints for an instance. Those with `isCause` name a possible cause, and the others say what is
+ * known to work.
  *
  * @param {Instance} it
  * @param {View} view

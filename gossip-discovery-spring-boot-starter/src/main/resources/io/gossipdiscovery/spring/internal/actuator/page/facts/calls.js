@@ -6,7 +6,7 @@ import { capitalize, exactDuration, SECOND } from './text.js';
 /** @import { Cluster, Instance } from '../types.js' */
 
 /**
- * Gives the instances their latest figures. These come with each answer, also if nothing else has changed.
+ * Attaches the latest call statistics to the instances. Every response contains them, even if nothing else has changed.
  *
  * @param {Cluster} cluster
  * @param {FiguresDescriptor[]} calls

@@ -43,7 +43,8 @@ export function readCluster(report) {
         self,
         members,
         live,
-        hasNewcomers: callers.length < withoutServices.length, // so read the report again later
+        // New members may still announce services, so the report must be evaluated again later.
+        hasNewcomers: callers.length < withoutServices.length,
         others: live.filter(member => member !== self),
         instances,
         services: Object.keys(report.services),
@@ -98,12 +99,13 @@ function formerMember({ name, node, started, at, cause, evidence }) {
         since: Date.parse(at),
         labels: {},
         services: [],
-        evidence: cause === 'REPLACED' ? 'CONNECTION_REFUSED' : evidence, // in both cases its process has ended
+        // A replaced process has certainly ended, so show it like one that refuses connections.
+        evidence: cause === 'REPLACED' ? 'CONNECTION_REFUSED' : evidence,
     };
 }
 
 /**
- * Stands for the process of a held instance, which is no member. Its start is not known.
+ * Returns a placeholder member for a held instance, whose process is not a cluster member and has no known start time.
  *
  * @param {string} service
  * @param {InstanceDescriptor} it
@@ -140,8 +142,10 @@ function readInstance(service, it, member) {
         region: member.labels.region ?? it.metadata.region ?? '',
         started: member.started,
         since: toTime(it.since),
-        isLatest: true, // until markLatestVersion has seen all instances
-        label: it.id, // until setLabels has seen all instances
+        // This is a default that markLatestVersion corrects.
+        isLatest: true,
+        // This is a default that setLabels replaces.
+        label: it.id,
     };
 }
 
@@ -170,7 +174,8 @@ export function hostOf(address) {
 }
 
 /**
- * The version of the instance that started last is the latest one. So a rollback works, too.
+ * Marks the instances that run the latest version. That is the version of the most recently started instance, which
+ * also handles rollbacks.
  *
  * @param {Instance[]} instances
  */
@@ -181,7 +186,8 @@ function markLatestVersion(instances) {
 }
 
 /**
- * The label is what people read. It is the service if that has only one instance with a generated id.
+ * Sets the display labels of a service's instances. A single instance with a generated id is labeled with the service
+ * name.
  *
  * @param {Instance[]} instances
  */
@@ -211,7 +217,7 @@ export function callable(instances) {
 }
 
 /**
- * Returns how many instances are missing: those that were failed, less those that started since.
+ * Returns how many instances are missing: those that are dead or down, minus those that have started since.
  *
  * @param {Instance[]} instances
  */
@@ -223,7 +229,7 @@ export function countMissing(instances) {
 }
 
 /**
- * Returns what people read as the name of a member.
+ * Returns the display name of a member.
  *
  * @param {Cluster} cluster
  * @param {string} name

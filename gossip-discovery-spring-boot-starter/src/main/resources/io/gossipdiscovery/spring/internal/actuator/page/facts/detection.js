@@ -74,7 +74,7 @@ function confirmationText(confirmations, others) {
 }
 
 /**
- * Joins reports of other members that saw the same into one step.
+ * Merges identical reports from several members into one step.
  *
  * @param {Step[]} steps
  * @param {string} self the name of this node

@@ -14,7 +14,9 @@ const SAME_ENTRY = 10 * SECOND;
 /** Instances that start and stop become one entry within this time, as deployments take longer. */
 const SAME_DEPLOYMENT = 2 * MINUTE;
 
-/** Shorter pauses are usual, above all while an application starts. */
+/**
+ * The minimum length of a process pause that is worth showing. Shorter pauses are normal, especially during startup.
+ */
 const LONG_PAUSE = SECOND;
 
 /**
@@ -25,7 +27,7 @@ const LONG_PAUSE = SECOND;
 const SAME_FIELDS = ['kind', 'service', 'evidence', 'state', 'published'];
 
 /**
- * The shape of each kind of event.
+ * The icon for each kind of event.
  *
  * @type {Record<ClusterEvent['kind'], string>}
  */
@@ -68,7 +70,8 @@ export function listEntries(cluster, found, rollouts, now) {
         .filter(event => event.at > now - HOUR)
         .filter(event => !['PAUSED', 'RECOVERED'].includes(event.kind) || (event.millis ?? 0) >= LONG_PAUSE)
         .filter(event => !found || names.has(event.member ?? '') || services.has(event.service ?? ''))
-        .filter(event => event.kind !== 'EJECTED' || !ejected.has(event.member ?? '')) // see "Not called now"
+        // Current ejections are already shown in the section "Not called now".
+        .filter(event => event.kind !== 'EJECTED' || !ejected.has(event.member ?? ''))
         .filter(event => !rollouts.some(rollout => belongsTo(event, rollout)));
     return [
         ...groupEvents(events).map(group => describeEvents(group, cluster)),

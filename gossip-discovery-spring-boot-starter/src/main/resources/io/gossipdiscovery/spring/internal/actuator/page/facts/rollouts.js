@@ -28,7 +28,7 @@ export function findRollouts(cluster, instances, now) {
 }
 
 /**
- * Returns the change to the latest version, or undefined if it did not start after another version.
+ * Returns the rollout of a service's latest version, or undefined if that version did not follow another one.
  *
  * @param {string} service
  * @param {Instance[]} instances
@@ -72,7 +72,7 @@ function readyTime(instance) {
 }
 
 /**
- * Returns the version that an event took away, if any.
+ * Returns the application version that stopped running with this event, if any.
  *
  * @param {ClusterEvent} event
  */

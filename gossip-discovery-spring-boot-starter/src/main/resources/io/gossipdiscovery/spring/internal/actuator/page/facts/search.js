@@ -35,7 +35,7 @@ function matches(instance, word, services) {
 }
 
 /**
- * Returns a fact by the name that people type before the colon, or undefined.
+ * Returns the value of the instance attribute that a search term such as zone:b refers to, or undefined.
  *
  * @param {Instance} instance
  * @param {string} name

@@ -1,4 +1,4 @@
-/* Words for other sites, their imports, and the calls that go there. */
+/** Builds the descriptions of other sites, their imported services and the calls that go there. */
 
 import { capitalize, countOf, duration, exactDuration, listOf, SECOND } from './text.js';
 
@@ -14,7 +14,7 @@ export const SITE_STATES = {
 };
 
 /**
- * Why imports get no calls, by the reason of routing.
+ * For each routing reason, the text that explains why imported instances get no calls.
  *
  * @type {Record<string, string>}
  */
@@ -32,7 +32,7 @@ const REASONS = {
 };
 
 /**
- * Returns the shape and the words for a service whose calls leave this site.
+ * Returns the icon and the label for a service that is failing over to another site.
  *
  * @param {FailoverDescriptor} failover
  */

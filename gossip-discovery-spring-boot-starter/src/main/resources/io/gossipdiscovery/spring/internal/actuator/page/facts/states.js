@@ -1,4 +1,4 @@
-/* The states of an instance: their names and shapes, and why callers avoid instances in them. */
+/** The states of an instance, with their labels, their icons and the explanations of why it gets no calls. */
 
 import { whyFewerCalls } from './calls.js';
 import { clock, clockWithSeconds, countOf, duration, listOf, MINUTE, numberWord, toTime } from './text.js';
@@ -31,7 +31,7 @@ export const STATES = {
 export const RECENT_DEATH = 15 * MINUTE;
 
 /**
- * Returns the fact that finds instances in a state, such as "state:out-of-service".
+ * Returns the search term that finds instances in a state, such as "state:out-of-service".
  *
  * @param {CallStatus} state
  */
@@ -40,7 +40,7 @@ export function stateFact(state) {
 }
 
 /**
- * Returns the shape of an instance. An outline means that there is a later version.
+ * Returns the icon of an instance, which is drawn as an outline if a later version exists.
  *
  * @param {Instance} instance
  */

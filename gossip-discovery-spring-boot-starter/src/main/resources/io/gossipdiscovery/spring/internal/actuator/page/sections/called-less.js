@@ -10,7 +10,7 @@ import { drawCauses, MAX_LINES, nameOfGroup } from './not-called.js';
 /** @import { Cluster, Instance, View } from '../types.js' */
 /** @import { Cause } from './not-called.js' */
 
-/** Other callers decide for themselves. This node does not know what they do. */
+/** Outliers are shown only for this application, because each caller detects them independently. */
 const WHO = 'by this application';
 
 /** @param {View} view */
@@ -39,7 +39,7 @@ function lineOfAll(all) {
 }
 
 /**
- * Returns the sentence for outliers instances. It has no figures, because screen readers would read each change.
+ * Returns the headline for outliers. It contains no statistics, because screen readers would announce every change.
  *
  * @param {Cluster} cluster
  * @param {Instance[]} outliers

@@ -1,4 +1,4 @@
-/* The line below the sentence. */
+/** The row of instance counts below the headline. */
 
 import { shapeOf, stateFact, STATES } from '../facts/states.js';
 import { countOf } from '../facts/text.js';
@@ -7,7 +7,7 @@ import { drawShape, html } from '../lib/draw.js';
 /** @import { Cluster, Report, View } from '../types.js' */
 
 /**
- * Draws the counts, which are the legend and a filter.
+ * Draws the number of instances in each state. The counts serve both as a legend and as filter buttons.
  *
  * @param {View} view
  */

@@ -104,7 +104,8 @@ function drawRollout({ service, to, began, ended, total, starts }, position, now
     /** @param {number} count */
     const y = count => (100 - (count / total) * 100).toFixed(1);
     const steps = starts.map((time, i) => `H${x(time)}V${y(i + 1)}`).join('');
-    const hasRoom = now - began < 48 * MINUTE; // for the name on the left of the bar
+    // Check whether the label fits to the left of the bar.
+    const hasRoom = now - began < 48 * MINUTE;
     return html`
         <div class="rollout" key=${service}>
             <div style=${{ left: position(began), right: `${((now - end) / HOUR) * 100}%` }}>

@@ -93,7 +93,8 @@ function listCauses(instances, { rollouts, now }) {
 }
 
 /**
- * Recent losses come first, then doubts, older losses, and last what people did on purpose.
+ * Returns the sort rank of a group of instances: recent failures first, then uncertain states such as suspect, older
+ * failures, and finally planned states.
  *
  * @param {Instance[]} instances
  * @param {number} now

@@ -56,7 +56,8 @@ function explain(view) {
     if (!it) {
         return explainFormerMember(shown, cluster);
     }
-    const isAboutIt = view.explanation?.isFor === shown && !it.holder; // the steps of a holder are not those of its instances
+    // The history of the node that holds an instance says nothing about the instance itself.
+    const isAboutIt = view.explanation?.isFor === shown && !it.holder;
     const explanation = isAboutIt ? view.explanation?.answer : undefined;
     const steps = (explanation?.steps ?? [])
         .filter(step => !step.earlier)
@@ -188,7 +189,7 @@ function drawValue(value) {
 }
 
 /**
- * Returns the explanation in a few lines, for a chat.
+ * Returns the explanation as a few lines of plain text, for pasting into a chat.
  *
  * @param {View} view
  */

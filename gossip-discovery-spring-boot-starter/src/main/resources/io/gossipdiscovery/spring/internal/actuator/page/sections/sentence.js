@@ -11,14 +11,14 @@ import { failoverSentence, foundSitesSentence } from './sites.js';
 
 /** @import { Cluster, Instance, Row, Sentence, View } from '../types.js' */
 
-/** The sentence names an instance without replies, or a member that disagrees, only after this time. */
+/** How long an instance must be unresponsive, or a member's view must differ, before the headline mentions it. */
 const LONG_NO_REPLY = 10 * SECOND;
 const LONG_DISAGREEMENT = 30 * SECOND;
 
 /** If calls keep failing, they are in the node's list of problems after this time. */
 const UNTIL_LISTED = 30 * SECOND;
 
-/** Of more services than this, the sentence gives only the number. */
+/** The maximum number of services that the headline names. If there are more, it shows only their count. */
 const MAX_NAMES = 3;
 
 /** @param {View} view */
@@ -99,7 +99,7 @@ function findTrouble(view) {
     const isLatest = outliers.some(it => [...dead, ...notReplying].every(failed => (failed.since ?? 0) < (it.since ?? 0)));
     const oldNews = new Set(view.absent.map(it => it.name).filter(name => isOldNews(view, name)));
     const present = instances.filter(it => !cluster.failovers.has(it.service) && !oldNews.has(it.service));
-    // A bridge may be open for months, so that must not hide what has just happened.
+    // A bridge may run without tokens for months, so that warning must not hide recent events.
     const problem = problemSentence(view.problems.find(it => it.kind !== 'BRIDGE_OPEN'));
     return (
         failingCalls(view) ??
@@ -179,7 +179,7 @@ function isStarting([, all]) {
 }
 
 /**
- * Services that nobody can call, except those that are just starting.
+ * Returns the headline for services that have no callable instance, ignoring those that are just starting.
  *
  * @param {View} view
  * @param {(service: string) => boolean} counts
@@ -208,7 +208,7 @@ function unavailableServices(view, counts = () => true) {
 }
 
 /**
- * Names that this application calls, and that no instance has had in the last hour.
+ * Returns the headline for services that this application calls, but that have had no instance in the last hour.
  *
  * @param {View} view
  * @param {(service: string) => boolean} counts
@@ -254,7 +254,7 @@ function drawNames(names, plural = 'services') {
 }
 
 /**
- * A service or zone that failed half of its instances, and at least two.
+ * Returns the headline for a service or zone in which half of the instances, and at least two, are dead or down.
  *
  * @param {Instance[]} instances
  * @param {number} now

@@ -89,7 +89,8 @@ function drawCalls(calls) {
 }
 
 /**
- * On the own machine, people know their instances by port, and want to open them.
+ * Describes an instance on the local machine, where developers recognize instances by their port and want a link to
+ * open them.
  *
  * @param {Instance} it
  * @param {Cluster} cluster

@@ -6,7 +6,7 @@ import { html } from '../lib/draw.js';
 /** @import { SettingsComparison } from '../endpoint.js' */
 /** @import { Cluster, Settings, View } from '../types.js' */
 
-/** Further members are only counted. */
+/** The maximum number of members that are named. Further members are only counted. */
 const MAX_NAMES = 5;
 
 /** @param {View} view */

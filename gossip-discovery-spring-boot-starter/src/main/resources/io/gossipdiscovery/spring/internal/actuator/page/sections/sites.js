@@ -60,7 +60,7 @@ function drawDrain(subject, weight) {
 }
 
 /**
- * Imports with trouble come first, then those that stand in for instances of this site.
+ * Returns the sort rank of an imported service: those with problems first, then those that take failover calls.
  *
  * @param {ImportDescriptor} imports
  */

@@ -1,4 +1,4 @@
-/* The section "Try it", for the first day with a few instances on one machine. */
+/** The section "Try it", which suggests experiments to new users who run a few instances on one machine. */
 
 import { byService } from '../facts/cluster.js';
 import { STATES } from '../facts/states.js';
@@ -11,8 +11,8 @@ const MAX_INSTANCES_TO_TRY = 5;
 const MAX_SERVICES_TO_TRY = 3;
 
 /**
- * Whether this looks like a first day: the cluster is new, has always been small, and nothing is wrong that the
- * steps did not cause.
+ * Returns whether the user seems to be trying the library out: the cluster is new, has always been small, and has no
+ * problems except those that the suggested steps cause.
  *
  * @param {View} view
  */
