@@ -35,8 +35,7 @@ import java.util.Optional;
 @UnstableApi
 public interface HeldInstances {
     /**
-     * Announces an instance, in place of any copy with the same key on any node. If the copy of
-     * another node is equal, both nodes hold it.
+     * Announces an instance, replacing any announcement with the same key by any node. If another node has announced an equal instance, both nodes hold it.
      *
      * @throws IllegalArgumentException if this node would hold more than 2,560 instances or 2 MB,
      *     or if other nodes would drop the instance because it has a loopback, link-local or

@@ -11,9 +11,7 @@ import io.gossipdiscovery.annotation.UnstableApi;
 @UnstableApi
 public enum PortStatus {
     /**
-     * A program has reacted to the latest check, no check has failed, and no new instance has
-     * replaced it. The instance probably runs, but a proxy in front of an ended instance looks the
-     * same.
+     * A program has answered the latest check, no check has failed, and no new instance has replaced this one. The instance is probably running, although a proxy in front of a stopped instance would look the same.
      */
     ANSWERING,
 

@@ -3,7 +3,7 @@ package io.gossipdiscovery.routing;
 import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.routing.CallerEvent.Kind;
-import io.gossipdiscovery.routing.PriorityGroup.Member;
+import io.gossipdiscovery.routing.PriorityLevel.Member;
 
 import org.jspecify.annotations.Nullable;
 
@@ -70,8 +70,7 @@ public final class Caller<T> {
     private static final long STALE_NANOS = TimeUnit.MINUTES.toNanos(5);
 
     /**
-     * The number of siblings that are checked if an instance is ejected, as they may be cut off
-     * too.
+     * The number of other instances whose connections are checked after an ejection, because they may be unreachable too.
      */
     private static final int CHECKED_SIBLINGS = 2;
 
@@ -118,13 +117,15 @@ public final class Caller<T> {
     private @Nullable Long lastStandbyCallNanos;
     private boolean hasLeftSite;
 
-    /** Whether the application's rules have kept the latest call from leaving a failing site. */
+    /**
+     * Whether the application's routing rules prevented the latest call from failing over to another site.
+     */
     private boolean isKeptInSite;
 
     /**
      * A list of instances to offer to the application's routing rules, with its precomputed priority levels in case the rules filter nothing out.
      */
-    private record Offered<T>(List<T> instances, List<PriorityGroup<T>> levels) {}
+    private record Offered<T>(List<T> instances, List<PriorityLevel<T>> levels) {}
 
     /**
      * Creates a caller that knows no instance yet.
@@ -207,7 +208,7 @@ public final class Caller<T> {
         boolean returns = !isKnown || latest.priority().compareTo(record.candidate.priority()) < 0;
         if (returns && isRecent(lastStandbyCallNanos, FAILOVER_PAUSE_NANOS, nowNanos)) {
             // Use slow start, so that calls return gradually from the standby instances.
-            record.trust.restart(nowNanos);
+            record.health.restart(nowNanos);
         }
         record.candidate = latest;
         return record;
@@ -296,8 +297,8 @@ public final class Caller<T> {
         return rest.isEmpty() ? all : rest;
     }
 
-    private static <T> List<PriorityGroup<T>> levelsOf(List<Member<T>> all) {
-        return PriorityGroup.of(withoutEjected(all));
+    private static <T> List<PriorityLevel<T>> levelsOf(List<Member<T>> all) {
+        return PriorityLevel.of(withoutEjected(all));
     }
 
     private static <T> List<T> instancesOf(List<Member<T>> all) {
@@ -316,9 +317,9 @@ public final class Caller<T> {
             boolean isInFailedSite =
                     !member.candidate().site().isEmpty() && hasTriedSite(member, tried);
             if (member.record().ejection == null && !isInFailedSite) {
-                double trust = member.record().trust.at(nowNanos);
-                good += trust == 1 ? 1 : 0;
-                hasFailing |= trust == 0;
+                double health = member.record().health.at(nowNanos);
+                good += health == 1 ? 1 : 0;
+                hasFailing |= health == 0;
             }
         }
         // A rule such as subsetting may select different instances from the wider offer. These
@@ -351,7 +352,7 @@ public final class Caller<T> {
         }
         trials.countCall(nowNanos);
         levelFraction = (levelFraction + GOLDEN_STEP) % 1;
-        List<PriorityGroup<T>> levels = withoutTriedSites(levelsOf(left, nowNanos), tried);
+        List<PriorityLevel<T>> levels = withoutTriedSites(levelsOf(left, nowNanos), tried);
         Member<T> chosen = null;
         if (left == acceptedForTrial) {
             acceptedForTrial = null;
@@ -361,7 +362,7 @@ public final class Caller<T> {
         if (chosen == null) {
             chosen = chooseAmong(levels, needed, levelFraction, tried, nowNanos);
             isKeptInSite =
-                    chosen.record().trust.at(nowNanos) == 0
+                    chosen.record().health.at(nowNanos) == 0
                             && levels.stream().allMatch(it -> it.site().isEmpty());
         }
         chosen.record().isPinned = left.size() == 1;
@@ -372,13 +373,13 @@ public final class Caller<T> {
      * Chooses an instance from the priority level that {@code fraction} selects according to the traffic split, unless a recovery trial is due.
      */
     private Member<T> chooseAmong(
-            List<PriorityGroup<T>> levels,
+            List<PriorityLevel<T>> levels,
             int wanted,
             double fraction,
             Collection<Target> tried,
             long nowNanos) {
         if (levels.size() == 1
-                || levels.get(0).trust(wanted, nowNanos) == wanted
+                || levels.get(0).health(wanted, nowNanos) == wanted
                         && levels.get(0).siteWeight() == SiteLink.FULL_WEIGHT) {
             return chooseIn(levels.get(0), tried, nowNanos);
         }
@@ -387,10 +388,11 @@ public final class Caller<T> {
         if (trial != null) {
             return trial;
         }
-        PriorityGroup<T> drawn = levels.get(TrafficSplit.draw(shares, fraction));
-        PriorityGroup<T> substitute = TrafficSplit.substitute(levels, drawn, nowNanos);
-        // Another zone has callers of its own, so it takes only the calls for which it has room.
-        PriorityGroup<T> own = drawn.isZone ? levels.get(0) : drawn;
+        PriorityLevel<T> drawn = levels.get(TrafficSplit.draw(shares, fraction));
+        PriorityLevel<T> substitute = TrafficSplit.substitute(levels, drawn, nowNanos);
+        // Another zone has its own callers, so it takes over calls only as far as it has spare
+        // capacity.
+        PriorityLevel<T> own = drawn.isZone ? levels.get(0) : drawn;
         if (substitute != own) {
             Member<T> other = chooseIn(substitute, tried, nowNanos);
             if (other.record().load.canStandIn(nowNanos)) {
@@ -400,7 +402,7 @@ public final class Caller<T> {
         return chooseIn(own, tried, nowNanos);
     }
 
-    private Member<T> chooseIn(PriorityGroup<T> level, Collection<Target> tried, long nowNanos) {
+    private Member<T> chooseIn(PriorityLevel<T> level, Collection<Target> tried, long nowNanos) {
         if (!level.zones.isEmpty() && !level.zones.get(0).hasOnly(tried)) {
             return chooseAmong(level.zones, 1, random.getAsDouble(), tried, nowNanos);
         }
@@ -410,7 +412,7 @@ public final class Caller<T> {
                 : level.members.get(position);
     }
 
-    private List<PriorityGroup<T>> levelsOf(List<T> left, long nowNanos) {
+    private List<PriorityLevel<T>> levelsOf(List<T> left, long nowNanos) {
         if (ejections.version(nowNanos) == offersVersion) {
             for (Offered<T> offered : offers.values()) {
                 if (offered.instances == left) {
@@ -426,11 +428,11 @@ public final class Caller<T> {
     /**
      * Narrows the priority levels for a retry. A remote site in which an attempt has failed is skipped, unless only last resorts would remain. The local site is skipped only if all its instances were tried and other sites already take part of the calls.
      */
-    private List<PriorityGroup<T>> withoutTriedSites(List<PriorityGroup<T>> levels, Collection<Target> tried) {
+    private List<PriorityLevel<T>> withoutTriedSites(List<PriorityLevel<T>> levels, Collection<Target> tried) {
         if (tried.isEmpty()) {
             return levels;
         }
-        List<PriorityGroup<T>> rest =
+        List<PriorityLevel<T>> rest =
                 levels.stream()
                         .filter(
                                 it ->
@@ -441,7 +443,7 @@ public final class Caller<T> {
         return rest.isEmpty() || rest.get(0).priority() == Priority.LAST_RESORT ? levels : rest;
     }
 
-    private boolean spillsOver(List<PriorityGroup<T>> levels) {
+    private boolean spillsOver(List<PriorityLevel<T>> levels) {
         return levels.get(0).instances(needed) < needed;
     }
 
@@ -500,7 +502,8 @@ public final class Caller<T> {
             return;
         }
         call.hasEnded = true;
-        // The application may cancel a call that it no longer needs, long before an answer is due.
+        // An early cancellation is not the instance's fault: the application may simply no longer
+        // need the result.
         boolean isEarly =
                 reported == Outcome.TIMEOUT
                         && failure == null
@@ -662,11 +665,11 @@ public final class Caller<T> {
 
     /** Returns the instances of the levels that get calls, with their shares under round robin. */
     private Map<Target, Double> shares(long nowNanos) {
-        List<PriorityGroup<T>> levels = levelsOf(offer(Offer.ALL, nowNanos), nowNanos);
+        List<PriorityLevel<T>> levels = levelsOf(offer(Offer.ALL, nowNanos), nowNanos);
         Map<Target, Double> byTarget = new LinkedHashMap<>();
         double[] shares = levels.isEmpty() ? new double[0] : TrafficSplit.of(levels, needed, nowNanos);
         for (int i = 0; i < shares.length; i++) {
-            PriorityGroup<T> level = TrafficSplit.substitute(levels, levels.get(i), nowNanos);
+            PriorityLevel<T> level = TrafficSplit.substitute(levels, levels.get(i), nowNanos);
             double each = shares[i] / level.members.size();
             if (each > 0) {
                 level.members.forEach(it -> byTarget.merge(it.record().target, each, Double::sum));

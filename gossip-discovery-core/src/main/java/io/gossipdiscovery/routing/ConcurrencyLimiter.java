@@ -29,7 +29,7 @@ final class ConcurrencyLimiter {
      */
     private static final double TARGET_FACTOR = 1.5;
 
-    /** One answer raises the limit by at most this much. */
+    /** The maximum amount by which one response raises the concurrency limit. */
     private static final double STEP = 0.05;
 
     /**
@@ -126,9 +126,8 @@ final class ConcurrencyLimiter {
     /** Returns whether the instance has capacity for a call beyond its round robin share. */
     boolean canTakeOver(long nowNanos) {
         // If a few calls are very long, the latest answers of a healthy instance are often far
-        // below the
-        // average. Its typical answer, the geometric mean, is then still like those of its
-        // siblings.
+        // below the average. Its typical answer, the geometric mean, is then still like those of
+        // its siblings.
         boolean isTooQuick =
                 successes > 0
                         && averageNanos < TOO_QUICK_FACTOR * group.usualNanos()

@@ -75,7 +75,8 @@ final class EjectionTracker {
         InstanceRecord record = call.record;
         record.answeredNanos = nowNanos;
         Ejection ejection = record.ejection;
-        // A server that is stopping still answers the calls that it has accepted earlier.
+        // Only a call that started after the ejection can end it, because a stopping server still
+        // answers the calls that it accepted earlier.
         if (ejection != null && call.startNanos - ejection.sinceNanos() >= 0) {
             end(record, nowNanos);
             if (ejection.failure() != ConnectionFailure.REFUSED) {
@@ -159,7 +160,7 @@ final class EjectionTracker {
     void end(InstanceRecord record, long nowNanos) {
         if (ejected.remove(record)) {
             if (record.isEjectionConfirmed) {
-                record.trust.restart(nowNanos);
+                record.health.restart(nowNanos);
             }
             record.ejection = null;
             record.isEjectionConfirmed = false;

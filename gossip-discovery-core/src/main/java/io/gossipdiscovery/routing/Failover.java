@@ -76,7 +76,7 @@ public record Failover(int here, int needed, Map<String, Double> shares) {
                         .max()
                         .orElse(0);
         List<List<E>> levels =
-                PriorityGroup.split(
+                PriorityLevel.split(
                         all.stream()
                                 .filter(it -> candidate.apply(it).siteWeight() >= weight)
                                 .toList(),

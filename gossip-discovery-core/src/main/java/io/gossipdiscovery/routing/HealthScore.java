@@ -36,7 +36,9 @@ final class HealthScore {
     /** The maximum duration of the slow start. */
     private static final long MAX_RAMP_NANOS = TimeUnit.MINUTES.toNanos(5);
 
-    /** A recovery within this time after the previous one means that there was a relapse. */
+    /**
+     * If an instance recovers again within this time of its previous recovery, its slow start takes longer.
+     */
     private static final long RELAPSE_NANOS = TimeUnit.MINUTES.toNanos(10);
 
     private double failureRate;

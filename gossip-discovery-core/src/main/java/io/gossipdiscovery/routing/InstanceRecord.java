@@ -19,7 +19,7 @@ final class InstanceRecord {
     final SiblingBaseline group;
     final ConcurrencyLimiter load;
     final OutlierDetector detector;
-    final HealthScore trust = new HealthScore();
+    final HealthScore health = new HealthScore();
     final DecayingCounter startedCalls = new DecayingCounter();
 
     /** The latest description of the instance. */
@@ -53,7 +53,9 @@ final class InstanceRecord {
     /** When the instance has last answered a call; null if it never has. */
     @Nullable Long answeredNanos;
 
-    /** Whether the application's rules had left only this instance when it was last chosen. */
+    /**
+     * Whether this was the only instance that the application's routing rules allowed when it was last chosen.
+     */
     boolean isPinned;
 
     /** Whether the instance is no longer a candidate. Calls that end later do not count. */
@@ -95,10 +97,10 @@ final class InstanceRecord {
         }
         if (outcome != Outcome.ABANDONED) {
             group.faultsInARow = outcome.isFault() ? group.faultsInARow + 1 : 0;
-            trust.add(group.faultsInARow, nowNanos);
+            health.add(group.faultsInARow, nowNanos);
         }
         if (!outcome.isFault() && !outcome.isUnanswered()) {
-            trust.addAnswer(!isSuccess);
+            health.addAnswer(!isSuccess);
         }
         int mask = (1 << SHOWN_CALLS) - 1;
         failedBits = (failedBits << 1 | (isSuccess ? 0 : 1)) & mask;

@@ -18,16 +18,18 @@ final class OutlierDetector {
     /** The additional fraction of bad calls that the statistical test is tuned to detect. */
     private static final double EXTRA_BAD_SHARE = 1 / 3.0;
 
-    /** The counts of an instance cover about this many of its latest calls. */
+    /** The approximate number of recent calls that an instance's statistics cover. */
     private static final double MEMORY = 200;
 
     /** Before any call is known, this part of the calls is assumed to be bad. */
     private static final double PRIOR_BAD_SHARE = 0.2;
 
-    /** The suspicion stops growing at this value, so that a healed instance returns in a minute. */
+    /**
+     * The maximum suspicion score, which ensures that a recovered instance gets its normal share again within a minute.
+     */
     private static final double MAX_SUSPICION = 7;
 
-    /** Calls that are only slow raise the suspicion to at most this value. */
+    /** The maximum suspicion score that slow but successful calls can cause. */
     private static final double MAX_SUSPICION_IF_SLOW = 3;
 
     /** The time in which the suspicion score decays by one. */
@@ -44,7 +46,9 @@ final class OutlierDetector {
      */
     private static final double OUTLIER_EVIDENCE = 20;
 
-    /** The evidence stops growing at this value, so that a healed instance is cleared soon. */
+    /**
+     * The maximum evidence score, which ensures that a recovered instance soon stops being an outlier.
+     */
     private static final double MAX_EVIDENCE = 24;
 
     /** A decayed call count below this value is treated as zero. */

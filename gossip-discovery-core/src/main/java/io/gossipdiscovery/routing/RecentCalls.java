@@ -20,10 +20,14 @@ final class RecentCalls {
      */
     private static final long FAILING_NANOS = 25 * SECOND_NANOS;
 
-    /** Fewer failures than this are no evidence, however rare the calls are. */
+    /**
+     * The minimum number of failed calls before a service is reported as failing, however rarely it is called.
+     */
     private static final int MIN_FAILURES = 3;
 
-    /** The service has recovered if most calls succeed in this time before the latest one. */
+    /**
+     * A service counts as recovered if most calls have succeeded within this period before its latest call.
+     */
     private static final long RECOVERY_NANOS = 10 * SECOND_NANOS;
 
     /**

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.routing;
 
-import io.gossipdiscovery.routing.PriorityGroup.Member;
+import io.gossipdiscovery.routing.PriorityLevel.Member;
 
 import org.jspecify.annotations.Nullable;
 
@@ -57,17 +57,17 @@ final class RecoveryTrials {
      * calls if they were healthy.
      */
     <T> @Nullable Member<T> start(
-            List<PriorityGroup<T>> levels, double[] shares, int needed, long nowNanos) {
+            List<PriorityLevel<T>> levels, double[] shares, int needed, long nowNanos) {
         if (callsUntilTrial > 0) {
             return null;
         }
         List<Member<T>> failing = new ArrayList<>();
-        double trusted = 0;
-        for (int i = 0; i < shares.length && trusted < needed; i++) {
-            PriorityGroup<T> level = levels.get(i);
+        double healthy = 0;
+        for (int i = 0; i < shares.length && healthy < needed; i++) {
+            PriorityLevel<T> level = levels.get(i);
             boolean hasCalls = shares[i] > 0 && TrafficSplit.substitute(levels, level, nowNanos) == level;
             if (hasCalls) {
-                trusted += level.trust(needed, nowNanos);
+                healthy += level.health(needed, nowNanos);
             } else if (level.failureRate() >= HealthScore.RECOVERED_RATE
                     || level.declinesMoreThan(levels.get(0))) {
                 failing.addAll(level.members);
@@ -79,7 +79,7 @@ final class RecoveryTrials {
     /** Starts a trial of one of these instances, unless none of them is failing. */
     <T> @Nullable Member<T> startAmong(List<Member<T>> members, long nowNanos) {
         List<Member<T>> failing =
-                members.stream().filter(it -> it.record().trust.needsTrial()).toList();
+                members.stream().filter(it -> it.record().health.needsTrial()).toList();
         if (failing.isEmpty()) {
             return null;
         }
@@ -96,7 +96,7 @@ final class RecoveryTrials {
     void callEnded(InstanceRecord record, Outcome outcome) {
         if (isRunning && record == latest) {
             isRunning = false;
-            boolean hasFailedBefore = record.trust.failureRate() >= HealthScore.RECOVERED_RATE;
+            boolean hasFailedBefore = record.health.failureRate() >= HealthScore.RECOVERED_RATE;
             if (outcome.isFault()
                     || outcome == Outcome.ABANDONED
                     || outcome != Outcome.SUCCESS && !hasFailedBefore) {

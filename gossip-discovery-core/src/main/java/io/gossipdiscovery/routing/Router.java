@@ -174,7 +174,8 @@ public final class Router {
                     && (reason == Reason.STANDBY || LAST_RESORTS.contains(reason))) {
                 reasons.put(entry, Reason.SITE_DRAINED);
             }
-            // An ingress stands in for several instances, so a list has it several times.
+            // An ingress represents several instances, so it is listed several times to get their
+            // share of the calls.
             for (int place = 1; place <= Math.min(entry.instanceCount(), needed); place++) {
                 add(candidates, copy(entry, place), reasons.get(entry), entry.site().orElseThrow());
             }

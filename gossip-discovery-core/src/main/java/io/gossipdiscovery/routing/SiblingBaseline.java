@@ -10,7 +10,7 @@ final class SiblingBaseline {
     private static final double USUAL_OVER_NANOS = TimeUnit.MINUTES.toNanos(10);
 
     /**
-     * A longer pause between two calls counts as this long, so that no call outweighs the others.
+     * The cap on the time between two calls when they are weighted for the average, so that a call after a long pause does not dominate it.
      */
     private static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -20,7 +20,9 @@ final class SiblingBaseline {
     /** An answer is slow if it takes more than this many times the usual duration. */
     private static final double SLOW_FACTOR = 4;
 
-    /** A shorter call does not count as hanging, however fast the answers usually are. */
+    /**
+     * The minimum duration after which a call can count as hanging, however fast the responses usually are.
+     */
     private static final long MIN_HANGING_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     /** The sums of the counts that each member's {@link OutlierDetector} keeps. */

@@ -26,7 +26,7 @@ final class TrafficSplit {
      *
      * @param needed the number of healthy instances that can take all calls
      */
-    static double[] of(List<? extends PriorityGroup<?>> levels, int needed, long nowNanos) {
+    static double[] of(List<? extends PriorityLevel<?>> levels, int needed, long nowNanos) {
         double[] shares = new double[levels.size()];
         int listed = 0;
         for (int i = 0; i < shares.length && listed < needed; i++) {
@@ -37,7 +37,7 @@ final class TrafficSplit {
         }
         for (int from = 0; from < shares.length; from++) {
             if (shares[from] > 0) {
-                moveUntrusted(levels, from, shares, needed, nowNanos);
+                moveFailingShare(levels, from, shares, needed, nowNanos);
             }
         }
         for (int from = 0; from < shares.length; from++) {
@@ -52,13 +52,13 @@ final class TrafficSplit {
      * Moves part of a draining site's share to another level. A later site is preferred, because the earlier levels are already short of instances.
      */
     private static void applySiteWeight(
-            List<? extends PriorityGroup<?>> levels, int from, double[] shares) {
-        PriorityGroup<?> drained = levels.get(from);
+            List<? extends PriorityLevel<?>> levels, int from, double[] shares) {
+        PriorityLevel<?> drained = levels.get(from);
         for (int step = 1;
                 step < shares.length && drained.siteWeight() < SiteLink.FULL_WEIGHT;
                 step++) {
             int to = (from + step) % shares.length;
-            PriorityGroup<?> level = levels.get(to);
+            PriorityLevel<?> level = levels.get(to);
             if (level.priority() != Priority.LAST_RESORT
                     && level.siteWeight() > drained.siteWeight()
                     && level.failureRate() < HealthScore.RECOVERED_RATE
@@ -71,21 +71,21 @@ final class TrafficSplit {
         }
     }
 
-    private static void moveUntrusted(
-            List<? extends PriorityGroup<?>> levels, int from, double[] shares, int needed, long nowNanos) {
-        double trusted = levels.get(from).trust(needed, nowNanos);
-        if (shares[from] <= trusted) {
+    private static void moveFailingShare(
+            List<? extends PriorityLevel<?>> levels, int from, double[] shares, int needed, long nowNanos) {
+        double healthy = levels.get(from).health(needed, nowNanos);
+        if (shares[from] <= healthy) {
             return;
         }
         double alike =
                 Math.max(HealthScore.RECOVERED_RATE, levels.get(from).failureRate() - CLEAR_DIFFERENCE);
-        for (int to = 0; to < shares.length && shares[from] > trusted; to++) {
-            PriorityGroup<?> level = levels.get(to);
+        for (int to = 0; to < shares.length && shares[from] > healthy; to++) {
+            PriorityLevel<?> level = levels.get(to);
             if (level.priority() != Priority.LAST_RESORT
                     && level.failureRate() < alike
                     && !level.declinesMoreThan(levels.get(from))) {
-                double spare = Math.max(0, level.trust(needed, nowNanos) - shares[to]);
-                double kept = Math.max(trusted, shares[from] - spare);
+                double spare = Math.max(0, level.health(needed, nowNanos) - shares[to]);
+                double kept = Math.max(healthy, shares[from] - spare);
                 shares[to] += shares[from] - kept;
                 shares[from] = kept;
             }
@@ -95,10 +95,10 @@ final class TrafficSplit {
     /**
      * Returns the level that should take the calls of the given level, as far as its capacity allows. This is the given level itself, unless all its instances are failing and another level fails clearly less often.
      */
-    static <T> PriorityGroup<T> substitute(List<PriorityGroup<T>> levels, PriorityGroup<T> own, long nowNanos) {
-        PriorityGroup<T> best = own;
-        if (own.trust(1, nowNanos) == 0) {
-            for (PriorityGroup<T> level : levels) {
+    static <T> PriorityLevel<T> substitute(List<PriorityLevel<T>> levels, PriorityLevel<T> own, long nowNanos) {
+        PriorityLevel<T> best = own;
+        if (own.health(1, nowNanos) == 0) {
+            for (PriorityLevel<T> level : levels) {
                 boolean isBetter = level.failureRate() < best.failureRate() - CLEAR_DIFFERENCE;
                 best = isBetter && !level.declinesMoreThan(own) ? level : best;
             }

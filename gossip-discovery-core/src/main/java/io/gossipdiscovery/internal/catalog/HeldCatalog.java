@@ -71,9 +71,9 @@ final class HeldCatalog {
     private final SiteCatalog sites;
 
     /**
-     * What one node says about one instance.
+     * One node's announcement or withdrawal of a held instance.
      *
-     * @param end null while that node announces the copy
+     * @param end the event that orphaned the instance, or null while the node still announces it
      * @param isOld whether the copy is an orphan that has become a last resort
      */
     private record Copy(

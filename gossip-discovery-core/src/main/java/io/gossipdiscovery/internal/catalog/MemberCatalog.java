@@ -51,9 +51,11 @@ public final class MemberCatalog implements Catalog {
      */
     static final int MAX_KEPT = 16_384;
 
-    /** Stands for one death, departure or restart of a node that held instances. */
+    /**
+     * Represents one death, departure or restart of a node that held instances for other processes.
+     */
     public static final class HolderEnd {
-        /** The last state of that node. */
+        /** The last known state of the node that held the instances. */
         final Member holder;
 
         HolderEnd(Member holder) {
@@ -487,7 +489,9 @@ public final class MemberCatalog implements Catalog {
                     key(instance.service()), key -> new ArrayList<>(find(before, key)));
         }
 
-        /** Returns the position behind the entries of the same node, or where they would be. */
+        /**
+         * Returns the index at which to insert an entry: directly after the other entries of its node.
+         */
         private static int endOfNode(List<CatalogEntry> entries, CatalogEntry entry) {
             int found = Collections.binarySearch(entries, entry, BY_NODE);
             int end = found < 0 ? -found - 1 : found;

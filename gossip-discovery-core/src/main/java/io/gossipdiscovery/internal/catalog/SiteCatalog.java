@@ -32,7 +32,9 @@ final class SiteCatalog {
     /** The imports from all sites by a name such as {@code orders}, in the order of failover. */
     final Map<String, List<CatalogEntry>> byService = new HashMap<>();
 
-    /** The part of {@link #byService} to which each service fails over. */
+    /**
+     * The imported instances that each service may fail over to, which are a subset of {@link #byService}.
+     */
     final Map<String, List<CatalogEntry>> failover = new HashMap<>();
 
     private final List<Site> sites;

@@ -48,7 +48,9 @@ public final class EncryptionKey {
      */
     private final SecretKey clusterKey;
 
-    /** The key that is derived from this one, or null if this is plain or read-only itself. */
+    /**
+     * The read-only key derived from this key, or null if this key is {@code plain} or is itself read-only.
+     */
     private final @Nullable EncryptionKey readOnly;
 
     private EncryptionKey(int mark, byte[] clusterKey, @Nullable EncryptionKey readOnly) {

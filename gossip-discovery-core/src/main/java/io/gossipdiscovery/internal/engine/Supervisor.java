@@ -39,11 +39,11 @@ public final class Supervisor {
      */
     public interface Owner {
         /**
-         * Gives up the work that waited for the failed engine. Then creates and starts a new one.
+         * Abandons the work that was pending on the failed engine, then creates and starts a new engine.
          */
         Engine replace(Engine failed);
 
-        /** Passes the state of the node to the new engine, which takes commands now. */
+        /** Passes the node's state to the new engine, once that accepts commands. */
         void replaced();
     }
 

@@ -47,10 +47,12 @@ final class EndedInstances {
     /** The live members, each as it was when it last had metadata. */
     private final Map<Address, Member> running = new HashMap<>();
 
-    /** The instances of {@link #running} that this node has not seen UP. No set is empty. */
+    /**
+     * For each running member, its instances that this node has never seen as UP. No set is empty.
+     */
     private final Map<Address, Set<Instance.Key>> neverUp = new HashMap<>();
 
-    /** The running members of which this node has not heard since it began to join again. */
+    /** The members that this node has not heard from since it began to rejoin the cluster. */
     private final Set<Address> unconfirmed = new HashSet<>();
 
     /** The ended instances, in the order in which this node learned of them. */

@@ -64,7 +64,9 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
 
     private static final Duration MAX_GRACE = Duration.ofDays(1);
 
-    /** Part of the grace time that is kept for the leave message, at most half of it. */
+    /**
+     * The part of the shutdown grace period that is reserved for sending the leave message. At most half of the period is reserved.
+     */
     private static final long LEAVE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     /**

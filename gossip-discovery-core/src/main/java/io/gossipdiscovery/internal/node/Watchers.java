@@ -83,7 +83,7 @@ final class Watchers {
         private final Executor executor;
         private volatile boolean isClosed;
 
-        /** The snapshot of the previous call. Only the running call uses it. */
+        /** The snapshot that the watcher received last. Only the running callback accesses it. */
         private @Nullable T seen;
 
         // The remaining fields are guarded by this object's lock, which is never held while
@@ -92,7 +92,7 @@ final class Watchers {
         /** Whether a call is waiting for the executor or running. */
         private boolean isBusy;
 
-        /** Whether there was a change after the latest call began. */
+        /** Whether a change has occurred since the latest callback began. */
         private boolean isOutdated;
 
         /** The thread of the running call, until that call ends or is reported as slow. */

@@ -9,7 +9,9 @@ import java.util.Locale;
 public final class SimilarNames {
     private static final int MAX_NAMES = 3;
 
-    /** Parts of a name that are shorter than this match too many names. */
+    /**
+     * The minimum length of a partial name that counts as a match. Shorter ones would match too many names.
+     */
     private static final int MIN_PART_LENGTH = 3;
 
     /** From this length on, a name may have two typing errors instead of one. */

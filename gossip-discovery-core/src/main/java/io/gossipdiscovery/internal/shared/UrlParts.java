@@ -16,14 +16,18 @@ public final class UrlParts {
     private static final Pattern IPV4 =
             Pattern.compile("((0|[1-9]\\d{0,2})\\.){3}(0|[1-9]\\d{0,2})");
 
-    /** Resolvers read such a host as an IPv4 address, for example 2130706433 or 0177.0.0.1. */
+    /**
+     * Matches host names that end in a number, such as 2130706433 or 0177.0.0.1, which resolvers interpret as IPv4 addresses.
+     */
     private static final Pattern ENDS_IN_NUMBER =
             Pattern.compile("(.*\\.)?(\\d+|0[Xx]\\p{XDigit}*)\\.?");
 
     private static final Pattern SCHEME = Pattern.compile("[A-Za-z][A-Za-z0-9+.-]*");
     private static final Pattern PORT = Pattern.compile("-1|\\d{1,5}");
 
-    /** With these schemes, a client or gateway does not connect to the host. */
+    /**
+     * URL schemes for which a client or gateway does not connect to the host, and which are therefore not allowed.
+     */
     private static final Set<String> LOCAL_SCHEMES = Set.of("file", "forward", "jar", "lb");
 
     private UrlParts() {}

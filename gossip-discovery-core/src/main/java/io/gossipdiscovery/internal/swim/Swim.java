@@ -117,7 +117,7 @@ public final class Swim {
         if (hasLostEvents) {
             applicationMessages.publisher().announceLoss();
         }
-        membership.members().absence().ended();
+        membership.members().rejoinHandler().ended();
         rejoin();
     }
 
@@ -181,7 +181,7 @@ public final class Swim {
     private void applyMemberChanges() {
         MemberChange change;
         while ((change = membership.members().nextChange()) != null) {
-            membership.members().absence().memberChanged(change); // notice the end of a partition
+            membership.members().rejoinHandler().memberChanged(change); // notice the end of a partition
             gossiper.memberChanged(change); // gossip the change
             failureDetector.memberChanged(change); // start, shorten or end the suspicion
             sync.memberChanged(change); // keep the seed up to date
@@ -382,7 +382,7 @@ public final class Swim {
     private void paused(long pauseNanos) {
         context.listeners().notify(l -> l.processPaused(pauseNanos));
         failureDetector.wasPaused();
-        membership.members().absence().paused(pauseNanos);
+        membership.members().rejoinHandler().paused(pauseNanos);
         // Join again if others may soon forget members that died during the pause.
         if (pauseNanos >= context.config().sync().forgetAfter().toNanos() / 2) {
             isDrainingOldPackets = true;

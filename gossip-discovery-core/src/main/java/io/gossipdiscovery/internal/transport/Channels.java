@@ -25,7 +25,9 @@ import java.util.List;
  * because they start the thread of its global executor, which outlives the node.
  */
 final class Channels {
-    /** Heap buffers without a pool. A pool holds megabytes, and a node sends few packets. */
+    /**
+     * Allocates unpooled heap buffers. A pool would reserve megabytes, although a node sends only a few packets.
+     */
     private static final ByteBufAllocator BUFFERS =
             new PreferHeapByteBufAllocator(new UnpooledByteBufAllocator(false, true));
 

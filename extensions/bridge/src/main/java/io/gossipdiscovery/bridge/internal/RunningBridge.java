@@ -177,7 +177,8 @@ public final class RunningBridge implements Bridge {
         subscriptions.forEach(Subscription::close);
         thread.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS)
                 .awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
-        // Close only once, because the node may have a new bridge by the time of a second call.
+        // Clear the problems only once, because the node may have a new bridge by the time of a
+        // second call.
         if (!isClosed.getAndSet(true)) {
             PROBLEMS.forEach(kind -> context.node().held().announce(kind, Optional.empty()));
         }

@@ -86,8 +86,7 @@ final class CallerPicker extends SubchannelPicker {
     }
 
     /**
-     * A stream may last for hours. So it does not count as running, and only its end is reported,
-     * unless the client or a deadline has ended it.
+     * Reports the outcome of a streaming call. A stream may last for hours, so it is not counted as running. It is not reported if the client or a deadline has ended it.
      */
     private final class StreamTracer extends ClientStreamTracer {
         private final Server server;

@@ -217,7 +217,8 @@ final class InstanceListMerger {
             if (all.isEmpty()) {
                 lastResort.forEach(it -> all.add(candidate(it, Priority.LAST_RESORT, inGossip)));
             }
-            // The remaining entries are instances of other sites and gossip's last resorts.
+            // Add the remaining entries, which are instances of other sites and those that gossip
+            // is unsure about.
             inGossip.forEach(
                     (entry, candidate) -> {
                         if (entry.site().isPresent()

@@ -41,10 +41,14 @@ import java.util.concurrent.TimeUnit;
  * use the instances of one moment. Thread-safe.
  */
 final class AdminDiscoveryClient implements DiscoveryClient, AutoCloseable {
-    /** Metadata of an instance that is not UP. If metadata changes, Admin checks health at once. */
+    /**
+     * The metadata key for the status of an instance that is not UP. Changing the metadata makes Admin check the health immediately.
+     */
     static final String STATUS = "gossip.status";
 
-    /** While crashed instances are listed, Admin is made to ask this often, because they expire. */
+    /**
+     * The interval at which Admin is prompted to refresh while crashed instances are listed, so that expired ones disappear.
+     */
     private static final Duration REFRESH_INTERVAL = Duration.ofMinutes(1);
 
     private static final Logger log = LoggerFactory.getLogger(AdminDiscoveryClient.class);

@@ -12,8 +12,7 @@ final class UnmaskingTags {
     private UnmaskingTags() {}
 
     /**
-     * Covers the load balancer's meters and the timers of active requests, which no observation
-     * filter reaches.
+     * Unmasks the tags of the load balancer's meters and of the timers for active requests, which observation filters do not reach.
      */
     static final class OfMeters implements MeterFilter {
         @Override
@@ -30,7 +29,7 @@ final class UnmaskingTags {
         }
     }
 
-    /** Covers the tags of spans. */
+    /** Unmasks the tags of observations, from which spans are created. */
     static final class OfObservations implements ObservationFilter {
         @Override
         public Observation.Context map(Observation.Context context) {

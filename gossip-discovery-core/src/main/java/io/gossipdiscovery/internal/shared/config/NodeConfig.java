@@ -223,7 +223,7 @@ public record NodeConfig(
 
     /**
      * Returns the settings that should be equal on all nodes, such as {@code probe.interval=1s}.
-     * The text is meant for people, and contains no key.
+     * The text is meant for display, and contains no key.
      */
     public SortedMap<String, String> sharedSettings() {
         SortedMap<String, String> all = new TreeMap<>(security.toMap());

@@ -47,7 +47,8 @@ public final class PrometheusTargets {
         Set<String> urls = new HashSet<>();
         List<Map<String, Object>> groups = new ArrayList<>();
         for (MonitoredInstance it : all) {
-            // The actuator has the metrics of all services of its process, such as a gRPC server.
+            // One target per process is enough, because its actuator also has the metrics of
+            // additional services such as a gRPC server.
             boolean hasMetrics =
                     it.hasActuator() || it.isCheckable() && !withActuator.contains(it.node());
             String address = address(it.instance());

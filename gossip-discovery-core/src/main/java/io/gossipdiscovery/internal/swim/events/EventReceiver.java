@@ -98,8 +98,7 @@ final class EventReceiver {
     }
 
     /**
-     * Handles events of a sender that is not live. They are not delivered, because its last event
-     * number may already have been announced. If it has left, its notice of loss still counts.
+     * Handles events from a sender that is no longer live. They are not delivered, because its final event number may already have been announced. If the sender has left, the events that it reports as dropped are still reported as lost.
      */
     private void handleLateEvents(NodeId from, Message.Events events) {
         MemberState member = members.get(from.address());
@@ -146,7 +145,8 @@ final class EventReceiver {
         }
         if (members.getLive(from) != null) {
             waitingClaims.merge(
-                    from, ended.latest(), Math::max); // this node may learn of the end later
+                    // Keep the report in case the publisher turns out to have ended.
+                    from, ended.latest(), Math::max);
         } else {
             acceptEnd(from, ended.latest());
         }

@@ -137,8 +137,7 @@ public final class Publisher {
     }
 
     /**
-     * Gives up the events that are not confirmed, because this node leaves now. Tells the members
-     * that lack them, and the listeners.
+     * Abandons the unconfirmed events because this node is leaving, and notifies both the members that lack them and the listeners.
      */
     public void giveUp() {
         List<NodeId> behind = unconfirmedMembers();

@@ -100,7 +100,7 @@ final class IsolationDetector {
     private void endIfAnswered() {
         if (isIsolated && (answered.size() > MAX_ANSWERS || 2L * answered.size() > aliveCount())) {
             set(false);
-            members.absence().ended();
+            members.rejoinHandler().ended();
         }
     }
 

@@ -73,8 +73,7 @@ public final class Gossiper {
         }
         boolean isSelf = change.member() == members.self();
         // Until this node has joined, news goes to a few members only, so that nodes that start
-        // together do not
-        // flood each other.
+        // together do not flood each other.
         boolean hasJoined = members.join().state() == JoinProgress.State.JOINED;
         if (members.join().isGrowing() && isArrival(change) && !(isSelf && hasJoined)) {
             return; // new members spread by sync, which sends far fewer copies than gossip

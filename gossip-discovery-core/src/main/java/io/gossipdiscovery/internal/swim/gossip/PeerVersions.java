@@ -32,7 +32,8 @@ final class PeerVersions {
     }
 
     void remember(Packet.Header header) {
-        if (own.lowest() < own.highest()) { // otherwise there is nothing to choose
+        // A node that supports only one version need not track its peers' versions.
+        if (own.lowest() < own.highest()) {
             senders.put(header.sender(), header.spoken());
         }
     }

@@ -19,10 +19,10 @@ import java.util.Map;
  * and the reply to the last attempt gives the true time.
  */
 public final class RoundTrips {
-    /** The wait for a reply is this many round trips. */
+    /** The reply timeout as a multiple of the measured round-trip time. */
     private static final int MARGIN = 2;
 
-    /** No measurement makes a wait longer than this many times {@code probe.timeout}. */
+    /** The upper limit of the adaptive reply timeout, as a multiple of {@code probe.timeout}. */
     public static final int MAX_TIMEOUTS = 8;
 
     /** Maximum number of unanswered pings that are remembered. The oldest is dropped first. */

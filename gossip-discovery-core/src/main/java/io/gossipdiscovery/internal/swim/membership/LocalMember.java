@@ -64,7 +64,9 @@ public final class LocalMember {
 
     private final Timer pendingTimer = new Timer();
 
-    /** The rumor whose refutation waits until this node has caught up, or null if none. */
+    /**
+     * A rumor about this node that will be refuted once the node has synchronized its member list, or null if there is none.
+     */
     private Rumor.@Nullable StatusRumor unrefuted;
 
     /** The incarnation in which this node was last declared dead, or -1. */
@@ -211,12 +213,12 @@ public final class LocalMember {
         // they considered this node dead.
         if (rumor instanceof Rumor.Dead
                 && (mustRefute ? waiting == null : rumor.incarnation() > deadIncarnation)) {
-            members.absence().ended();
+            members.rejoinHandler().ended();
             deadIncarnation = rumor.incarnation();
         }
         if (mustRefute && (waiting == null || rumor.incarnation() > waiting.incarnation())) {
             unrefuted = rumor;
-            members.absence().refuteWhenCaughtUp(() -> refute(rumor));
+            members.rejoinHandler().refuteWhenCaughtUp(() -> refute(rumor));
         }
     }
 

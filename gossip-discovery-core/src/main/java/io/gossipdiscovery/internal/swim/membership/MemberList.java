@@ -30,7 +30,7 @@ public final class MemberList {
 
     private final RandomGenerator random;
     private final JoinProgress join;
-    private final RejoinHandler absence;
+    private final RejoinHandler rejoinHandler;
     private final Map<Address, MemberState> byAddress = new LinkedHashMap<>();
     private final List<MemberState> live = new ArrayList<>(); // without this node
 
@@ -50,7 +50,7 @@ public final class MemberList {
         this.former = new FormerMembers(context);
         this.random = context.random();
         this.join = new JoinProgress(context, this);
-        this.absence = new RejoinHandler(context, this);
+        this.rejoinHandler = new RejoinHandler(context, this);
         this.self = new MemberState(self, MemberStatus.ALIVE, 1);
     }
 
@@ -107,8 +107,8 @@ public final class MemberList {
     }
 
     /** Handles the return of this node after it was out of touch with the cluster. */
-    public RejoinHandler absence() {
-        return absence;
+    public RejoinHandler rejoinHandler() {
+        return rejoinHandler;
     }
 
     /** The members that were removed from this list without having left. */

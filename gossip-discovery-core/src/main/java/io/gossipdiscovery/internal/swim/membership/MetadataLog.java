@@ -31,7 +31,9 @@ final class MetadataLog {
     /** The logged changes, newest first. */
     private final Deque<Step> steps = new ArrayDeque<>();
 
-    /** The last result of {@link #deltaFrom}, because many members ask for the same. */
+    /**
+     * Caches the last result of {@link #deltaFrom}, because many members request the same delta.
+     */
     private Rumor.@Nullable MetadataDelta lastDelta;
 
     void add(Rumor.Metadata before, byte[] after) {

@@ -318,7 +318,7 @@ public final class MetadataCodec {
             };
         }
 
-        /** Returns whether everything before the records is equal. */
+        /** Returns whether both have the same head, which is everything before the records. */
         public boolean hasHeadOf(Parts other) {
             return head.equals(other.head);
         }

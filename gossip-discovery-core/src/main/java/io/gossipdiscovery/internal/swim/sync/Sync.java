@@ -129,10 +129,10 @@ public final class Sync {
     public void handle(Packet packet) {
         Message message = packet.message();
         NodeId from = packet.sender();
-        if (members.absence().takeSyncRequest()) {
+        if (members.rejoinHandler().takeSyncRequest()) {
             syncBeforeRefuting(from);
         } else if (message instanceof Message.Ack ack && ack.viewHash() == members.viewHash()) {
-            members.absence().viewConfirmed();
+            members.rejoinHandler().viewConfirmed();
         }
         if (message instanceof Message.Ping ping) {
             compareViews(from, ping.viewHash());
@@ -255,7 +255,7 @@ public final class Sync {
             if (exchange.isAnsweredBy(packet, reply)) {
                 join.syncAnswered();
                 // Do this first, so that a pending refutation is included in the answer.
-                members.absence().viewConfirmed();
+                members.rejoinHandler().viewConfirmed();
                 exchange.handleReply(packet, reply);
             }
             if (join.isCatchingUp()) {

@@ -58,7 +58,9 @@ public enum CallStatus {
         return own != DOWN && held.isFlapping() ? FLAPPING : own;
     }
 
-    /** Returns this state or, if it is less severe, what this application's calls have shown. */
+    /**
+     * Combines this state with what this application's own calls have shown, and returns the more severe one.
+     */
     CallStatus with(boolean isEjected, boolean isOutlier) {
         if (isEjected && this != DOWN && !isOfNode()) {
             return EJECTED;

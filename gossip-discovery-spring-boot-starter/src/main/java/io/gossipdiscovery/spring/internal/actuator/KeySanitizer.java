@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
  * the actuator shows all other values. Thread-safe.
  */
 public final class KeySanitizer implements SanitizingFunction {
-    /** 32 bytes in base64, without the padding, which is optional. */
+    /** Matches an encryption key: 32 bytes in Base64, without the optional padding. */
     private static final Pattern KEY = Pattern.compile("[A-Za-z0-9+/]{43}");
 
     /**

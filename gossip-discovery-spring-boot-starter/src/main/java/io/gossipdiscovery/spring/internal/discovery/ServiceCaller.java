@@ -45,7 +45,9 @@ public final class ServiceCaller {
     private final boolean requiresTls;
     private final Caller<ServiceInstance> caller;
 
-    /** What the latest candidates were made from: a route, another list, or merged candidates. */
+    /**
+     * The input from which the current candidates were built: a route, another client's list, or merged candidates. It is kept to detect changes.
+     */
     private volatile @Nullable Object source;
 
     private @Nullable String zone;

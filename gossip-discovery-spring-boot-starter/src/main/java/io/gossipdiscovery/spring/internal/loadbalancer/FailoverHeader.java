@@ -61,7 +61,9 @@ public final class FailoverHeader {
         return headers != null && service.equalsIgnoreCase(headers.getFirst(NAME));
     }
 
-    /** Returns whether this thread serves a call to the service that has come from another site. */
+    /**
+     * Returns whether this thread is serving a request for the service that has failed over from another site.
+     */
     static boolean hasArrived(String service) {
         return HAS_SERVLETS && service.equalsIgnoreCase(Servlets.header());
     }

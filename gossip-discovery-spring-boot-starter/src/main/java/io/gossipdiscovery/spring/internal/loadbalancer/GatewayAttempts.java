@@ -86,7 +86,8 @@ final class GatewayAttempts {
         try {
             data.getAttributes().put(ATTRIBUTE, new History(attempt, targets));
         } catch (UnsupportedOperationException e) {
-            // This is the request of a WebClient, which has got the attributes of the gateway's.
+            // Ignore a WebClient request that has merely inherited the attributes of a gateway's
+            // request.
         }
     }
 

@@ -59,8 +59,7 @@ public final class InstanceLookup {
         final boolean staysInSite;
 
         /**
-         * Set by the client that has answered, if the only registries are gossip and the fixed
-         * addresses. Subscribing to it brings the caller up to date at a constant cost.
+         * A constant-time way to update the caller, which runs on subscription. It is set only if gossip and fixed addresses are the only sources of instances.
          */
         volatile @Nullable Mono<Void> quickUpdate;
 

@@ -71,7 +71,9 @@ public final class MissingRouteFilter implements WebFilter {
                 .ifPresent(CallReporter::foundNoInstance);
     }
 
-    /** Accepts only services that exist or have existed, because any client can choose the path. */
+    /**
+     * Returns the service with this name if it exists or has existed. Other names are ignored, because any client can choose the request path.
+     */
     private Optional<String> knownService(String name) {
         Stream<String> ended =
                 node.running().stream()

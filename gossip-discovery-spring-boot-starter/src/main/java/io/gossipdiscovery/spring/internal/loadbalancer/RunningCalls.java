@@ -29,7 +29,9 @@ final class RunningCalls {
         return request == null ? null : calls.remove(new Key(request, null));
     }
 
-    /** Compares by identity, because two requests with the same content are equal. */
+    /**
+     * A weak map key that compares by identity, because distinct requests with the same content are equal.
+     */
     private static final class Key extends WeakReference<Object> {
         private final int hash;
 

@@ -24,7 +24,9 @@ import java.util.stream.Stream;
  * counts once from the start of the node, however many lookups there are. Thread-safe.
  */
 public final class InitialViewWaiter {
-    /** The time limit if {@code join.timeout} is shorter. */
+    /**
+     * The minimum time that lookups wait for the cluster, even if {@code join.timeout} is shorter.
+     */
     private static final Duration MIN_WAIT = Duration.ofSeconds(2);
 
     /**
@@ -109,7 +111,7 @@ public final class InitialViewWaiter {
     }
 
     /**
-     * Returns whether another node has an instance that has finished starting. Only such an instance shows that this node has found the running cluster.
+     * Returns whether the catalog has an UP instance other than this node's own. Only such an instance shows that this node has found the running cluster.
      */
     private boolean knowsOtherInstance(@Nullable String service) {
         Catalog catalog = node.catalog();

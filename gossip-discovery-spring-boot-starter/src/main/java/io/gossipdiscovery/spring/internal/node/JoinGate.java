@@ -99,8 +99,7 @@ final class JoinGate {
             case NONE -> {
                 if (facts.areSeedsUnknown()) {
                     distrustDnsUntil =
-                            // The DNS names of the seeds and of the ready seeds may start to
-                            // resolve at different times.
+                            // The two DNS names may start to resolve at different times.
                             now.plus(STALE_DNS);
                     yield Optional.of(Reason.NO_DNS);
                 }

@@ -58,7 +58,9 @@ public final class StartupJoin implements ApplicationRunner, Ordered {
         this.readySeeds = readySeeds;
     }
 
-    /** Returns why the application is held back now and how to override that, in English. */
+    /**
+     * Returns a message that says why the application is not ready yet, and how to override that.
+     */
     public Optional<String> reasonToWait() {
         return Optional.ofNullable(reasonToWait);
     }

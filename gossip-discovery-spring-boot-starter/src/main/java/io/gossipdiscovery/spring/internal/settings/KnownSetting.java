@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 record KnownSetting(String path, Shape shape) {
 
-    /** What may follow the name of a setting. */
+    /** Whether a setting is a single value, or can be followed by a list index or a map key. */
     enum Shape {
         VALUE,
         LIST,

@@ -16,10 +16,12 @@ final class PropertyNameMatcher {
     private static final Pattern SEPARATOR = Pattern.compile("[^A-Za-z0-9]+|(?<=[a-z])(?=[A-Z])");
     private static final Pattern INDEX = Pattern.compile("\\d{1,9}");
 
-    /** 32 bytes in Base64. */
+    /** Matches an encryption key, which is 32 bytes in Base64. */
     private static final Pattern KEY = Pattern.compile("[A-Za-z0-9+/]{43}");
 
-    /** Words that make an unknown setting below our prefix a security setting. */
+    /**
+     * Words which indicate that an unknown property below our prefix was meant to be a security setting.
+     */
     private static final Pattern SECURITY_WORD =
             Pattern.compile(
                     "keys?(file)?|bundle|secrets?|tokens?(file)?|ssl|m?tls\\w*|encrypt\\w*|certificates?");
@@ -27,7 +29,7 @@ final class PropertyNameMatcher {
     /** Names that differ in at most this many letters count as misspellings of each other. */
     private static final int MAX_TYPOS = 2;
 
-    /** The fewest letters of a word that count as its abbreviation. */
+    /** The minimum number of letters for a prefix of a word to count as its abbreviation. */
     private static final int MIN_ABBREVIATION = 3;
 
     /** The numbers in the name, which are the indexes of lists. */

@@ -76,7 +76,7 @@ public final class ConsulApi implements RequestHandler {
     private final Map<String, Set<CompletableFuture<Boolean>>> waiting = new HashMap<>();
 
     /**
-     * What a route answers.
+     * Describes how one read endpoint of Consul's API is answered.
      *
      * @param snapshot the name of a service, or {@link SnapshotCache#ALL}
      * @param parameters those that only this route has

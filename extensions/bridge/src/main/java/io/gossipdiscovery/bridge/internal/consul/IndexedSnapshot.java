@@ -23,7 +23,7 @@ final class IndexedSnapshot {
         this.entries = entries;
     }
 
-    /** Returns the same answer for equal keys. */
+    /** Returns the cached response for a key, building it on first use. */
     Response answer(Object key, Function<List<ConsulEntry>, String> json) {
         return answers.computeIfAbsent(
                 key,

@@ -35,8 +35,7 @@ final class SnapshotCache {
     static final String ALL = "";
 
     /**
-     * Maximum number of ended services whose index is kept. At the limit, the least recently used
-     * one gets the first index.
+     * Maximum number of removed services whose Consul index is remembered. At the limit, the least recently used one falls back to the initial index.
      */
     private static final int MAX_ENDED = 4096;
 

@@ -47,8 +47,7 @@ public final class DnsServer {
     private static final int READ_BYTES = 512;
 
     /**
-     * A full socket drops the queries of all clients alike, so it gets a large buffer that is
-     * emptied quickly.
+     * The size of the UDP socket buffer. It is large, because an overflow would drop the queries of all clients alike.
      */
     private static final int UDP_BUFFER_BYTES = 4 << 20;
 

@@ -32,7 +32,9 @@ final class HostAddresses implements AutoCloseable {
     /** Maximum number of lookups at a time. The others wait, at most one for each host. */
     private static final int MAX_THREADS = 16;
 
-    /** Maximum number of lookups at a time for one party, whose names may all hang. */
+    /**
+     * Maximum number of concurrent DNS lookups for one party, so that its hanging lookups cannot occupy all threads.
+     */
     private static final int MAX_PER_PARTY = 4;
 
     /** Finds the address of a name. May block. */

@@ -312,7 +312,7 @@ public final class EurekaApi implements RequestHandler {
     }
 
     /**
-     * Sets or removes a status override. After a removal the status is UNKNOWN, which makes the client register again.
+     * Sets or removes a status override. After a removal the status defaults to UNKNOWN, which makes the client register again.
      */
     private Response changeStatus(Request request, Instance.Key key) {
         boolean isSet = request.method().equals("PUT");

@@ -83,7 +83,9 @@ final class EurekaResponseCache {
         return new ServiceAliases(it -> EurekaRegistration.unpack(it).vips(field));
     }
 
-    /** Records the latest catalog. Must be called after each change. */
+    /**
+     * Updates the VIP addresses that imported instances inherit. Must be called after each change of the catalog.
+     */
     void remember(Catalog latest) {
         vips.values().forEach(it -> it.update(latest));
     }
@@ -102,7 +104,8 @@ final class EurekaResponseCache {
     Response delta(EurekaResponseWriter format) {
         refresh();
         List<RecentChanges.Change> recent = changes.list(System.nanoTime());
-        // While the catalog stays the same, the list changes only by losing its oldest entries.
+        // The list's size is a sufficient cache key, because for an unchanged catalog the list can
+        // only lose its oldest entries.
         return keptAnswer(
                 new Key("delta", String.valueOf(recent.size()), format),
                 () -> delta(recent, format));

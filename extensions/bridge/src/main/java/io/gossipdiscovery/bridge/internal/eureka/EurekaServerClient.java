@@ -42,9 +42,7 @@ record EurekaServerClient(URI uri) {
      */
     private static final int MAX_INSTANCE_BYTES = 256 << 10;
 
-    /**
-     * Maximum number of problems that are collected. Further ones are named after these are fixed.
-     */
+    /** Maximum number of problems to collect. Further ones are reported once these are fixed. */
     private static final int MAX_PROBLEMS = 200;
 
     static final String NO_ROOM = "some instances do not fit into the bridge";

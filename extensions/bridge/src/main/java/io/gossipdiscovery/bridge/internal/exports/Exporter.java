@@ -153,8 +153,8 @@ public final class Exporter implements RequestHandler {
                                 context.scheduler().nanoTime(),
                                 new CompletableFuture<>());
                     } catch (PollFailure.Found e) {
-                        // Keep trying the other links, because after a reload two key files may
-                        // contain the same key.
+                        // Keep trying the other links, because a reloaded key file may contain
+                        // another link's key.
                         failure = e.failure();
                     }
                 }

@@ -16,13 +16,15 @@ import java.util.Map;
 
 /** Decides whether a port accepts a request. */
 public final class AccessCheck {
-    /** For a port that everybody who reaches it may use. */
+    /** The check for a port that anyone may use without a token. */
     public static final AccessCheck OPEN = new AccessCheck(null, false);
 
-    /** For a port on loopback without tokens. */
+    /** The check for a loopback port that requires no token. */
     public static final AccessCheck THIS_MACHINE = new AccessCheck(null, true);
 
-    /** For the port of links. Its handler refuses each POST that lacks the key of a link. */
+    /**
+     * The check for the port of site links, whose handler authenticates each POST by the link's key.
+     */
     public static final AccessCheck KEY_IN_BODY = new AccessCheck(null, false);
 
     /**

@@ -19,7 +19,9 @@ import java.util.Set;
  */
 public final class ConnectionQuotas {
 
-    /** The heap that an ordinary connection needs. One that needs more counts as several. */
+    /**
+     * The estimated heap use of an ordinary connection. A connection that needs more counts as several against the limit.
+     */
     static final int CONNECTION_BYTES = 6 * 1024;
 
     /**

@@ -24,7 +24,7 @@ import java.util.function.LongSupplier;
  */
 final class FairQueue {
 
-    /** After this time, the queue lets the event loop read and write its connections. */
+    /** The maximum time for which the queue runs tasks before it lets the event loop handle I/O. */
     private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
     /**

@@ -149,7 +149,7 @@ public final class Link {
     }
 
     /**
-     * Returns whether this node listens on loopback and has no peers. If both sites were set up like this, each would otherwise report the other as cut off.
+     * Returns whether the link port is open to the network, while the node gossips on loopback and has no peers. If both sites were set up like this, each would otherwise report the other as cut off.
      */
     private boolean isAloneOnLoopback() {
         return context.node().self().address().isLoopback()

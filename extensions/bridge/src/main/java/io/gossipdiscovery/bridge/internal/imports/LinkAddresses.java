@@ -18,7 +18,7 @@ final class LinkAddresses {
     /** Minimum time between two lookups of a name. */
     private static final long LOOK_UP_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** Maximum number of addresses of one name. The others are not used. */
+    /** Maximum number of IP addresses that are used for one host name. */
     private static final int MAX_ADDRESSES = 16;
 
     private final LinkContext context;

@@ -29,7 +29,7 @@ final class LinkState {
 
     private static final long MAX_GAP_NANOS = Duration.ofMinutes(1).toNanos();
 
-    /** The round trip is the shortest of this many answers. */
+    /** The number of responses over which the minimum round-trip time is taken. */
     private static final int SAMPLES = 5;
 
     private final String home;

@@ -42,7 +42,9 @@ final class SitePoller {
     /** Minimum time between two connections to an exporter that is connected, but slow. */
     private static final long SLOW_RETRY_MILLIS = 2000;
 
-    /** Number of unanswered polls after which more of them would only add to an exporter's load. */
+    /**
+     * The number of unanswered polls after which an exporter counts as slow, because more polls would only add to its load.
+     */
     private static final int SLOW_AFTER_POLLS = 3;
 
     /**

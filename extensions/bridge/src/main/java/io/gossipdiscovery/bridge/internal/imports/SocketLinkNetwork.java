@@ -28,7 +28,9 @@ import javax.net.ssl.SSLException;
 
 /** Does the I/O of a link node with sockets and the JDK's resolver. */
 public final class SocketLinkNetwork implements LinkNetwork, AutoCloseable {
-    /** The number of lookups at a time, and that of probes. Each URL or link has one at most. */
+    /**
+     * The maximum number of concurrent DNS lookups, and of concurrent probes. Each URL or link runs at most one.
+     */
     private static final int THREADS = 4;
 
     private final EventLoop loop;

@@ -20,7 +20,9 @@ public final class Ingress {
     private static final Pattern ADDRESS =
             Pattern.compile("(https?)://(?:\\[([^]]+)]|([^:/]+))(?::([1-9]\\d{0,4}))?/?");
 
-    /** A higher number of instances is rounded down to a power of two. */
+    /**
+     * The largest instance count that is exported exactly. Higher counts are rounded down to a power of two.
+     */
     private static final int MAX_EXACT = 16;
 
     private static final String SCHEME = "scheme";

@@ -16,8 +16,7 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
 /**
- * All that one site exports to another, in 64 groups. Short hashes find the groups that differ, and
- * one long hash proves that all are equal. Immutable.
+ * All instances that one site exports to another, divided into 64 groups. A short hash for each group finds those that differ, and one long hash confirms that all are equal. Immutable.
  */
 public final class InstanceGroups {
     public static final int COUNT = 64;

@@ -13,13 +13,14 @@ public final class SharedMetadata {
             Pattern.compile(
                     String.join(
                             "|",
-                            // the number of instances that a service needs, and the id by which a
-                            // migration joins two instances
+                            // Our own entries, such as the minimum number of instances and the id
+                            // that matches instances during a migration.
                             "gossip[._-](?!probe$).*",
                             // Addresses and credentials that monitoring systems use.
                             "(management|prometheus|health|jmx)[._-].*",
                             "service-url|user|password|user[._-](name|password)",
-                            // Eureka's VIPs, which are names of other services, and its JSON
+                            // Eureka's fields, whose VIP addresses could claim the names of other
+                            // services.
                             "_eureka|@class",
                             // Consul's tags, from which proxies make routes for any host
                             "tag\\.\\d+|traefik[._-].*",

@@ -75,7 +75,7 @@ public record StatusApi(
     }
 
     /**
-     * Returns whether the bridge can be used without authentication. The DNS port is ignored, because it does not support tokens.
+     * Returns whether the bridge or its node can be used without authentication. The DNS port is ignored, because it does not support tokens.
      */
     private boolean isUnprotected() {
         return context.config().open().stream().anyMatch(it -> it != Api.DNS)

@@ -137,7 +137,7 @@ public final class ClientPortMonitor {
         }
     }
 
-    /** Makes the next probe urgent, unless one is under way. */
+    /** Moves a client's next probe forward, unless one is already queued or running. */
     private void hurry(Target target) {
         if (target.timer != null) {
             target.timer.close();

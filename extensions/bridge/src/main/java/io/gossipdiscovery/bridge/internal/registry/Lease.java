@@ -13,7 +13,9 @@ public final class Lease {
     /** The longest lease. A client that asks for more gets this. */
     static final long MAX_SECONDS = 3600;
 
-    /** Time for which a client stays unlisted after its own node has gone, so that it can stop. */
+    /**
+     * How long a client that was also a member stays unlisted after its node has gone, which gives it time to finish shutting down.
+     */
     static final long STOP_SECONDS = 30;
 
     /**
@@ -105,7 +107,7 @@ public final class Lease {
     }
 
     /**
-     * Extends an overdue lease during self-preservation, so that the client has time to renew it after the fault ends.
+     * Extends an overdue lease by another lease duration, so that the client has time to renew it after the fault ends.
      */
     void preserve(long now) {
         preservedSeconds = now + durationSeconds;

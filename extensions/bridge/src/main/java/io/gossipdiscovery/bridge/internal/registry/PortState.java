@@ -15,7 +15,9 @@ import java.util.concurrent.TimeUnit;
  * that callers reach, and Spring registers a moment before its web server listens.
  */
 final class PortState {
-    /** A process has ended if its port refuses within this time of the end of its connection. */
+    /**
+     * If a client's port starts refusing within this time of its connection closing, its process is assumed to have stopped.
+     */
     private static final long SAME_MOMENT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** The kind of port failure that the bridge has confirmed, if any. */
@@ -80,7 +82,9 @@ final class PortState {
         return failures >= TcpProbe.MAX_SILENT ? Verdict.SILENT : Verdict.NONE;
     }
 
-    /** Records that the client comes from a bridge that has ended, so it is not just starting. */
+    /**
+     * Records that the client was taken over from a stopped bridge. It is not just starting, so its port should already be open.
+     */
     void expectOpen() {
         isExpectedOpen = true;
     }

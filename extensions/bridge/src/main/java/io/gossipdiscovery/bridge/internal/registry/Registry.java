@@ -59,8 +59,7 @@ public final class Registry {
             Collections.newSetFromMap(new LruMap<>(InstanceQuota.TOTAL));
 
     /**
-     * The leases that the node does not hold. At the limit, one is forgotten, and its client
-     * registers again.
+     * Limits the leases whose instances are not announced. At the limit, one is dropped, and its client has to register again.
      */
     private final FairLimit<Instance.Key> unlisted = new FairLimit<>(InstanceQuota.TOTAL, this::forget);
 
@@ -336,8 +335,8 @@ public final class Registry {
                 // that failed.
                 lease.extend(clock.seconds());
             }
-            // Drop a lease that is being renewed at another bridge. Otherwise, this bridge's
-            // expired copy would take effect when that bridge stops.
+            // Do not let a lease expire while it is being renewed at another bridge. The expired
+            // copy would take effect as soon as that bridge stops.
             if (lease.holding == Holding.OVERDUE
                             && cluster.isRenewedElsewhere(lease.instance().key())
                     || isPreserving && lease.isListed() && !lease.isExpired()) {

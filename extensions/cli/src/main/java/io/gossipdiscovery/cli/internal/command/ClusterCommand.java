@@ -32,7 +32,7 @@ abstract class ClusterCommand implements Callable<Integer> {
      *
      * @param isYes whether the fact holds that the command checks
      * @param data for JSON: maps, lists, texts and numbers
-     * @param text lines for people
+     * @param text the lines of the text output
      */
     record Answer(boolean isYes, Object data, List<String> text) {
         /** Maximum number of names in a text. Further ones are only counted. */
@@ -47,7 +47,7 @@ abstract class ClusterCommand implements Callable<Integer> {
             return new Answer(isYes && problems.isEmpty(), data, lines);
         }
 
-        /** Creates an answer that is the same for people and as JSON. */
+        /** Creates an answer whose text and JSON output contain the same lines. */
         static Answer of(List<String> lines) {
             return new Answer(true, lines, lines);
         }

@@ -50,7 +50,8 @@ final class ExplainCommand extends ClusterCommand {
             String service = services.tailSet(subject).first();
             return new ServiceExplanation(cluster, view, recentlyEnded, service).answer();
         }
-        if (!view.catalog().all(subject).isEmpty()) { // a name with the own site
+        // The name may have the local site as its suffix.
+        if (!view.catalog().all(subject).isEmpty()) {
             return new ServiceExplanation(cluster, view, recentlyEnded, subject).answer();
         }
         Optional<Member> member = view.find(subject);
@@ -58,7 +59,8 @@ final class ExplainCommand extends ClusterCommand {
         if (held.isPresent() && member.filter(it -> it.status().isLive()).isEmpty()) {
             return explain(view.catalog(), held.get());
         }
-        // A member that has left no longer says what it ran.
+        // A member that has left no longer announces its instances, so look among the recently
+        // ended ones.
         Optional<EndedInstance> ended =
                 member.filter(it -> it.status() != MemberStatus.LEFT).isPresent()
                         ? Optional.empty()

@@ -20,7 +20,9 @@ import java.util.concurrent.Callable;
         description =
                 "Prints each change of a node, instance or site, until you stop it with Ctrl+C.")
 final class WatchCommand implements Callable<Integer> {
-    /** {@code LocalTime.toString} would leave out the seconds at a full minute. */
+    /**
+     * An explicit time format, because {@code LocalTime.toString} omits the seconds if they are zero.
+     */
     static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
 
     private static final long INTERVAL_MILLIS = 500;

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
  * fills hundreds of megabytes with garbage before it collects any. A jar cannot set such options.
  */
 final class HeapShrinker {
-    /** Size up to which the heap is left alone. */
+    /** The heap size up to which no garbage collection is forced. */
     private static final long SMALL_BYTES = 64L << 20;
 
     private long limit = SMALL_BYTES;

@@ -28,7 +28,7 @@ final class Processes {
         List<String> env = List.of("/usr/bin/env", "--default-signal=QUIT", "--");
         try {
             ProcessBuilder attempt = new ProcessBuilder(env.get(0), env.get(1), "true");
-            // env would take a name with '=' for a variable.
+            // env would mistake a program name that contains '=' for a variable assignment.
             if (!command.get(0).contains("=") && attempt.start().waitFor() == 0) {
                 return Stream.concat(env.stream(), command.stream()).toList();
             }

@@ -30,7 +30,7 @@ final class ProgramRunner {
     /** The polling interval while waiting for processes that the program has left behind. */
     private static final long LOOK_MILLIS = 50;
 
-    /** If the program ends by itself, the wait for these processes ends after this time. */
+    /** How long to wait for leftover child processes if the program has exited on its own. */
     private static final long AFTER_CRASH_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final ProgramRegistration registration;

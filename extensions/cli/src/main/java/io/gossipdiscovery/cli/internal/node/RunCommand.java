@@ -226,7 +226,8 @@ public final class RunCommand implements Callable<Integer> {
 
     private Instance instance(GossipDiscovery node) {
         Map<String, String> all =
-                new HashMap<>(NodeAccess.inspect(node).config().labels()); // the zone
+                // the labels contain the zone
+                new HashMap<>(NodeAccess.inspect(node).config().labels());
         all.putAll(metadata);
         all.putAll(SiteOptions.minInstances(minInstances));
         for (int i = 0; i < tags.size(); i++) {

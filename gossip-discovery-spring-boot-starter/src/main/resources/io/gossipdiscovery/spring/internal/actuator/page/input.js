@@ -73,7 +73,8 @@ export function clicked(event) {
 }
 
 /**
- * Opens the raw JSON. The link embeds the data, because the endpoint's URL would give a browser this HTML page again.
+ * Points a link to the raw JSON. The link embeds the data, because the endpoint's URL would give a browser this HTML
+ * page again.
  *
  * @param {HTMLElement} link
  */

@@ -9,7 +9,7 @@ import { drawShape, html } from '../lib/draw.js';
 /** Number of entries before the button "Show more". */
 const MAX_ENTRIES = 5;
 
-/** Marks that are closer than this would cover each other on a phone. */
+/** The minimum distance between two marks on the time line. Closer marks would overlap on a phone. */
 const MARK_DISTANCE = 3.5 * MINUTE;
 
 /** @param {View} view */

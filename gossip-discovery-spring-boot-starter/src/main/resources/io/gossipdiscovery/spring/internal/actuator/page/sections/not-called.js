@@ -10,7 +10,7 @@ import { drawShape, html } from '../lib/draw.js';
 
 /** @typedef {{ name: string, shape: string, text: string, who: string, show?: string, find?: string }} Cause */
 
-/** With more instances than this, one line stands for all with the same cause. */
+/** The maximum number of instances that get a line each. If there are more, they are grouped by cause. */
 export const MAX_LINES = 8;
 
 /** Reasons that apply only to the calls of this application. */

@@ -10,7 +10,7 @@ import { inPlaces, tileName } from './tiles.js';
 /** @import { FailoverDescriptor } from '../endpoint.js' */
 /** @import { AbsentService, Cluster, Instance, Layout, Row } from '../types.js' */
 
-/** With more services than this, those without trouble or rollout are behind a button. */
+/** The maximum number of table rows. Beyond it, services without problems or rollouts are hidden behind a button. */
 const MAX_ROWS = 40;
 
 /** With more services than this, each of them gets a single line. */

@@ -15,7 +15,7 @@ import java.util.function.Function;
 /**
  * A group of instances with the same priority, rank and site, which share calls equally while they are healthy. Guarded by the lock of the {@link Caller}. <p>Instances are chosen by round robin. A call is handed over to a sibling only if the chosen instance performs worse or has a backlog, and the sibling is better and has spare capacity. Fast error responses therefore attract no calls, and healthy instances are not overloaded with the calls of an outlier.
  */
-final class PriorityGroup<T> {
+final class PriorityLevel<T> {
     /**
      * Maximum number of siblings that are considered for taking over a call, which keeps the cost of a choice constant.
      */
@@ -40,7 +40,7 @@ final class PriorityGroup<T> {
      * The members inside the preferred zone and those outside it, as two levels. Empty unless there
      * are both.
      */
-    final List<PriorityGroup<T>> zones;
+    final List<PriorityLevel<T>> zones;
 
     /** Whether this is one of the {@link #zones} of another level. */
     final boolean isZone;
@@ -48,7 +48,7 @@ final class PriorityGroup<T> {
     /** The members without repetitions. Null until it is needed. */
     private @Nullable List<Member<T>> distinct;
 
-    private PriorityGroup(List<Member<T>> members, boolean isZone) {
+    private PriorityLevel(List<Member<T>> members, boolean isZone) {
         this.members = members;
         this.isZone = isZone;
         List<Member<T>> near = members.stream().filter(it -> it.candidate.isInZone()).toList();
@@ -56,14 +56,14 @@ final class PriorityGroup<T> {
             zones = List.of();
         } else {
             List<Member<T>> far = members.stream().filter(it -> !it.candidate.isInZone()).toList();
-            zones = List.of(new PriorityGroup<>(near, true), new PriorityGroup<>(far, true));
+            zones = List.of(new PriorityLevel<>(near, true), new PriorityLevel<>(far, true));
         }
     }
 
     /** Returns the levels of these members in the order in which they get calls. */
-    static <T> List<PriorityGroup<T>> of(List<Member<T>> members) {
+    static <T> List<PriorityLevel<T>> of(List<Member<T>> members) {
         return split(members, Member::candidate).stream()
-                .map(it -> new PriorityGroup<>(it, false))
+                .map(it -> new PriorityLevel<>(it, false))
                 .toList();
     }
 
@@ -112,17 +112,17 @@ final class PriorityGroup<T> {
     /**
      * Returns the sum of the instances' health scores, capped at {@code limit}. The cap is scaled by the best score, so that a large level regains its calls as gradually as a small one.
      */
-    double trust(int limit, long nowNanos) {
-        if (limit == 1 && members.get(0).record.trust.at(nowNanos) == 1) {
+    double health(int limit, long nowNanos) {
+        if (limit == 1 && members.get(0).record.health.at(nowNanos) == 1) {
             return 1;
         }
         List<Member<T>> instances = distinct();
         double sum = 0;
         double best = 0;
         for (int i = 0; i < instances.size() && (sum < limit || best < 1); i++) {
-            double trust = instances.get(i).record.trust.at(nowNanos);
-            sum += trust;
-            best = Math.max(best, trust);
+            double health = instances.get(i).record.health.at(nowNanos);
+            sum += health;
+            best = Math.max(best, health);
         }
         return Math.min(sum, limit * best);
     }
@@ -142,7 +142,7 @@ final class PriorityGroup<T> {
     double failureRate() {
         double sum = 0;
         for (Member<T> member : members) {
-            sum += member.record.trust.failureRate();
+            sum += member.record.health.failureRate();
         }
         return sum / members.size();
     }
@@ -150,14 +150,14 @@ final class PriorityGroup<T> {
     /**
      * Returns whether this level declines far more requests than another one, like an ingress that answers 404 because it lacks the route. Such a level reports no failures, but cannot take over the other's calls.
      */
-    boolean declinesMoreThan(PriorityGroup<?> other) {
+    boolean declinesMoreThan(PriorityLevel<?> other) {
         return declineRate() > other.declineRate() + HealthScore.MAX_EXTRA_DECLINE_RATE;
     }
 
     private double declineRate() {
         double sum = 0;
         for (Member<T> member : members) {
-            sum += member.record.trust.declineRate();
+            sum += member.record.health.declineRate();
         }
         return sum / members.size();
     }
