@@ -132,7 +132,8 @@ public interface GossipDiscovery extends AutoCloseable {
     List<Instance> registered();
 
     /**
-     * Returns the API for announcing instances on behalf of processes that do not run a node themselves.
+     * Returns the API for announcing instances on behalf of processes that do not run a node
+     * themselves.
      */
     @UnstableApi
     HeldInstances held();
@@ -176,7 +177,8 @@ public interface GossipDiscovery extends AutoCloseable {
      * Leaves the cluster and closes this node. The future completes when this node is closed.
      *
      * <p>If this node has published events, it first waits until all members have confirmed them. A
-     * node that has just started joins the cluster for that. If the time runs out, it tells the remaining members that they have missed events, and logs a warning.
+     * node that has just started joins the cluster for that. If the time runs out, it tells the
+     * remaining members that they have missed events, and logs a warning.
      *
      * @param grace maximum time for the events and the leave message
      */

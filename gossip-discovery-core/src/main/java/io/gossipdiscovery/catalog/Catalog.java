@@ -33,11 +33,12 @@ public interface Catalog {
 
     /**
      * Returns the instances of a service that run on live nodes, and then the {@linkplain
-     * HeldInstances held} instances, regardless of their status. The order is the same on all nodes. Later
-     * catalogs return the same list object until it changes.
+     * HeldInstances held} instances, regardless of their status. The order is the same on all
+     * nodes. Later catalogs return the same list object until it changes.
      *
      * <p>With several {@linkplain Site sites}, {@code orders--west} has the instances of {@code
-     * orders} that are imported from the site {@code west}. A name that ends in the {@linkplain #home local site} is equivalent to the plain service name.
+     * orders} that are imported from the site {@code west}. A name that ends in the {@linkplain
+     * #home local site} is equivalent to the plain service name.
      *
      * @param service the name, in any case. If it is unknown, the list is empty
      */
@@ -49,8 +50,8 @@ public interface Catalog {
      *
      * <p>The list has only instances that were {@code UP} and have a port. Time alone never removes
      * one. It leaves the list when its port refuses a connection or does not reply while this node
-     * reaches others, when a node at the same address is alive again, or when a member announces its
-     * address. The catalog of a {@code NodeReader} has no dead instances.
+     * reaches others, when a node at the same address is alive again, or when a member announces
+     * its address. The catalog of a {@code NodeReader} has no dead instances.
      *
      * @param service the name, in any case. If it is unknown, the list is empty
      */
@@ -58,7 +59,11 @@ public interface Catalog {
     List<CatalogEntry> dead(String service);
 
     /**
-     * Returns the results of this node's port checks. The node periodically connects to every instance that is suspect, dead or an orphan. If many checks fail at once, it assumes a fault in its own network and marks none of the instances as unreachable. An instance is missing from the map if its checks are inconclusive. Later catalogs return the same map object until it changes.
+     * Returns the results of this node's port checks. The node periodically connects to every
+     * instance that is suspect, dead or an orphan. If many checks fail at once, it assumes a fault
+     * in its own network and marks none of the instances as unreachable. An instance is missing
+     * from the map if its checks are inconclusive. Later catalogs return the same map object until
+     * it changes.
      */
     @UnstableApi
     Map<Instance, PortStatus> portChecks();

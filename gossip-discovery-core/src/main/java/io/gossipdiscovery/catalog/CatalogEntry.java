@@ -19,8 +19,8 @@ import java.util.Optional;
  * @param status SUSPECT if that node is {@linkplain Member#isUnresponsive unresponsive}, DEAD if it
  *     is {@linkplain Catalog#dead dead}, otherwise ALIVE. A held instance has the status and {@code
  *     isFlapping} of its node only if it runs {@linkplain Holding#BESIDE beside} it. Otherwise it
- *     is SUSPECT if the node that holds it has lost contact with it, or has been gone for some time. An import is SUSPECT if
- *     its site is not linked, or if it is an orphan
+ *     is SUSPECT if the node that holds it has lost contact with it, or has been gone for some
+ *     time. An import is SUSPECT if its site is not linked, or if it is an orphan
  * @param isFlapping whether that node has failed and come back several times
  * @param instance what that node has announced
  * @param hold empty if the instance is the node's own
@@ -37,7 +37,8 @@ public record CatalogEntry(
      * How a node {@linkplain HeldInstances holds} an instance for another process.
      *
      * @param holding what the node knows about the process
-     * @param claim a version number that increases with each change of the instance, but not if another node takes it over
+     * @param claim a version number that increases with each change of the instance, but not if
+     *     another node takes it over
      * @param isOrphan whether the node has died, left, restarted or lost touch with the instance,
      *     and no other holds it
      */

@@ -35,7 +35,8 @@ import java.util.Optional;
 @UnstableApi
 public interface HeldInstances {
     /**
-     * Announces an instance, replacing any announcement with the same key by any node. If another node has announced an equal instance, both nodes hold it.
+     * Announces an instance, replacing any announcement with the same key by any node. If another
+     * node has announced an equal instance, both nodes hold it.
      *
      * @throws IllegalArgumentException if this node would hold more than 2,560 instances or 2 MB,
      *     or if other nodes would drop the instance because it has a loopback, link-local or
@@ -45,17 +46,22 @@ public interface HeldInstances {
     void hold(Instance instance, Holding holding);
 
     /**
-     * Stops announcing the instance from this node. It stays listed if another node holds it. It becomes an orphan if this node had lost contact with it, which means that it was held as expired or unreachable, or that its site is disconnected.
+     * Stops announcing the instance from this node. It stays listed if another node holds it. It
+     * becomes an orphan if this node had lost contact with it, which means that it was held as
+     * expired or unreachable, or that its site is disconnected.
      */
     void release(Instance.Key key);
 
     /**
-     * Removes an instance from the catalogs of all nodes, whichever nodes hold it. This also removes it from nodes that keep it as an orphan, even if this node does not know the instance.
+     * Removes an instance from the catalogs of all nodes, whichever nodes hold it. This also
+     * removes it from nodes that keep it as an orphan, even if this node does not know the
+     * instance.
      */
     void withdraw(Instance.Key key);
 
     /**
-     * Returns the instance that this node holds under the given key. The result is empty if there is none, or if another node has since changed or withdrawn it.
+     * Returns the instance that this node holds under the given key. The result is empty if there
+     * is none, or if another node has since changed or withdrawn it.
      */
     Optional<Instance> get(Instance.Key key);
 

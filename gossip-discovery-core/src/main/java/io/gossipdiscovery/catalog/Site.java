@@ -25,8 +25,9 @@ import java.util.Optional;
 @UnstableApi
 public record Site(String name, List<Link> links, List<String> services) {
     /**
-     * Metadata key for the number of instances that a service needs in its own site. If there are fewer, the missing instances' share of the calls goes to other sites. The default is 1. The highest value of the
-     * service's instances counts, up to 1,000.
+     * Metadata key for the number of instances that a service needs in its own site. If there are
+     * fewer, the missing instances' share of the calls goes to other sites. The default is 1. The
+     * highest value of the service's instances counts, up to 1,000.
      */
     public static final String MIN_INSTANCES = "gossip.min-instances";
 
@@ -90,8 +91,8 @@ public record Site(String name, List<Link> links, List<String> services) {
     }
 
     /**
-     * Returns human-readable descriptions of the link's problems, such as "west uses another key". Each problem of a
-     * replying link node is listed once. Empty if there is none.
+     * Returns human-readable descriptions of the link's problems, such as "west uses another key".
+     * Each problem of a replying link node is listed once. Empty if there is none.
      */
     public List<String> problems() {
         List<SiteLink> reports = replying();

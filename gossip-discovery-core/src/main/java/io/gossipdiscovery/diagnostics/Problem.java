@@ -4,7 +4,8 @@ import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.model.ProblemKind;
 
 /**
- * A problem that an operator should know about. Immutable. The wording of the texts may change in any release.
+ * A problem that an operator should know about. Immutable. The wording of the texts may change in
+ * any release.
  *
  * @param subject the name of the service or the site, or the address of the node that announces the
  *     problem

@@ -8,9 +8,9 @@ import java.util.function.Consumer;
  * Subscribers that share one thread and one queue. They get the events of a publisher in order. A
  * slow subscriber delays the others of its queue, but nothing else. Thread-safe.
  *
- * <p>The memory of the queue is limited. If it is full, further events are dropped, and the listeners
- * of {@link #onEventsLost} are told. If a subscriber throws, the exception is logged. Only this
- * library implements this interface.
+ * <p>The memory of the queue is limited. If it is full, further events are dropped, and the
+ * listeners of {@link #onEventsLost} are told. If a subscriber throws, the exception is logged.
+ * Only this library implements this interface.
  *
  * @see Messaging#newEventQueue
  * @since 0.1.0
@@ -26,7 +26,8 @@ public interface EventQueue extends Subscription {
     Subscription onEventsLost(Consumer<EventsLost> listener);
 
     /**
-     * Ends all subscriptions of this queue. It first blocks briefly until the queued events have been delivered, and logs a warning if that takes too long.
+     * Ends all subscriptions of this queue. It first blocks briefly until the queued events have
+     * been delivered, and logs a warning if that takes too long.
      */
     @Override
     void close();

@@ -6,10 +6,11 @@ import java.util.Comparator;
 import java.util.Objects;
 
 /**
- * An instance that a node announces for another process, which does not run a node itself. Immutable.
+ * An instance that a node announces for another process, which does not run a node itself.
+ * Immutable.
  *
- * @param claim a version number that resolves conflicts if several nodes announce the instance: the higher one wins. It grows with each
- *     change of the instance
+ * @param claim a version number that resolves conflicts if several nodes announce the instance: the
+ *     higher one wins. It grows with each change of the instance
  * @param isWithdrawn whether the node says that the instance has ended. This hides the copies with
  *     a lower claim
  * @since 0.1.0

@@ -11,7 +11,8 @@ import io.gossipdiscovery.annotation.UnstableApi;
 @UnstableApi
 public enum Holding {
     /**
-     * The process runs on the same machine as the node, so the instance is suspect while the node is suspect or gone.
+     * The process runs on the same machine as the node, so the instance is suspect while the node
+     * is suspect or gone.
      */
     BESIDE,
     /**
@@ -28,7 +29,8 @@ public enum Holding {
     EXPIRED,
 
     /**
-     * The node cannot connect to the port of the process, so the instance is only called as a last resort.
+     * The node cannot connect to the port of the process, so the instance is only called as a last
+     * resort.
      */
     UNREACHABLE
 }

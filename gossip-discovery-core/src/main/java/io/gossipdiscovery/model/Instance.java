@@ -118,7 +118,10 @@ public final class Instance {
     private static void checkUrlPart(String what, String text, Predicate<String> isValid) {
         if (!isValid.test(text)) {
             throw new IllegalArgumentException(
-                    what + " is '" + TextSanitizer.of(text) + "', which callers cannot use in a URL");
+                    what
+                            + " is '"
+                            + TextSanitizer.of(text)
+                            + "', which callers cannot use in a URL");
         }
     }
 
@@ -197,8 +200,8 @@ public final class Instance {
     }
 
     /**
-     * Returns the name that selects this service in the instance's site: {@code orders--west} for an
-     * instance of another site, and {@code orders} for one of this site.
+     * Returns the name that selects this service in the instance's site: {@code orders--west} for
+     * an instance of another site, and {@code orders} for one of this site.
      */
     @UnstableApi
     public String qualifiedService() {
@@ -317,8 +320,8 @@ public final class Instance {
      * Describes an instance that runs in another site, from which a link node has imported it.
      *
      * @param site the name of that site
-     * @param isListed whether a name such as {@code orders--west} appears in the list of services. It
-     *     can be called in either case
+     * @param isListed whether a name such as {@code orders--west} appears in the list of services.
+     *     It can be called in either case
      * @param isFailover whether the instance also gets calls to the plain name of its service while
      *     this site has too few instances
      * @param instancesBehind 0 for an ordinary instance. For the ingress of a site, the number of

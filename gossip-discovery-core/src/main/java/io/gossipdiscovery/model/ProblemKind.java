@@ -3,7 +3,8 @@ package io.gossipdiscovery.model;
 import io.gossipdiscovery.annotation.UnstableApi;
 
 /**
- * The kinds of problems that a node reports, ordered by decreasing severity. Later versions may add kinds.
+ * The kinds of problems that a node reports, ordered by decreasing severity. Later versions may add
+ * kinds.
  *
  * @since 0.1.0
  */
@@ -24,7 +25,8 @@ public enum ProblemKind {
     TCP_BLOCKED,
 
     /**
-     * A bridge is in self-preservation: it keeps instances that seem to have failed, because the fault may lie in its own network.
+     * A bridge is in self-preservation: it keeps instances that seem to have failed, because the
+     * fault may lie in its own network.
      */
     BRIDGE_SELF_PRESERVATION,
 

@@ -8,8 +8,8 @@ import java.util.Optional;
 
 /**
  * A name that a caller asks for: a service such as {@code orders}, or a service in one site such as
- * {@code orders--west}. This is the only class that knows how the two parts are written as one text.
- * Immutable.
+ * {@code orders--west}. This is the only class that knows how the two parts are written as one
+ * text. Immutable.
  *
  * @param service the name of the service, in the case that the caller has used
  * @param site the name of a site, or empty if the caller has named none
@@ -43,7 +43,8 @@ public record ServiceName(String service, Optional<String> site) {
     }
 
     /**
-     * Appends a site to the name of a service, an instance or a zone. For {@code orders} and {@code west}, the result is {@code orders--west}.
+     * Appends a site to the name of a service, an instance or a zone. For {@code orders} and {@code
+     * west}, the result is {@code orders--west}.
      */
     public static String inSite(String name, String site) {
         return name + SEPARATOR + site;

@@ -18,7 +18,9 @@ import java.util.regex.Pattern;
  * @param order from 0. Sites with a lower number come first in the order of failover
  * @param since when the state began, by the clock of the link node. It is only shown to people
  * @param roundTrip the usual time for a request and its answer; zero if it is unknown
- * @param problem a human-readable description of what is wrong, such as "west uses another key", or an empty string. A link that works may have a problem with one service. Cut after 200 characters
+ * @param problem a human-readable description of what is wrong, such as "west uses another key", or
+ *     an empty string. A link that works may have a problem with one service. Cut after 200
+ *     characters
  * @param homeWeight the percentage of its usual failover calls that the link node's own site takes
  *     from other sites, from 0 to {@link #FULL_WEIGHT}
  * @since 0.1.0

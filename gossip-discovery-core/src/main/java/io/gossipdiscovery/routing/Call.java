@@ -3,9 +3,9 @@ package io.gossipdiscovery.routing;
 import io.gossipdiscovery.annotation.UnstableApi;
 
 /**
- * A call that has started. Its end may be reported on any thread, and only the first report counts. A call
- * that never ends stops counting as running after 10 seconds, or after ten times the usual duration
- * of a call if that is longer.
+ * A call that has started. Its end may be reported on any thread, and only the first report counts.
+ * A call that never ends stops counting as running after 10 seconds, or after ten times the usual
+ * duration of a call if that is longer.
  *
  * @param <T> the type that describes an instance
  * @since 0.1.0
@@ -20,7 +20,8 @@ public final class Call<T> {
     final boolean isPinned;
 
     /**
-     * Whether the call still counts as running. This field and the next are guarded by the lock of the {@link Caller}.
+     * Whether the call still counts as running. This field and the next are guarded by the lock of
+     * the {@link Caller}.
      */
     boolean isRunning = true;
 

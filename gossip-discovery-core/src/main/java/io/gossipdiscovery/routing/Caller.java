@@ -43,11 +43,15 @@ import java.util.function.Function;
  *       other.
  *   <li>The first {@link Priority} gets the call. If most calls to its instances fail, the next one
  *       does, provided that it does better. One call in 200 tests whether the first has recovered,
- *       and then the calls return over 20 seconds. Calls leave a preferred zone in the same way, but only as far as the other zones have spare capacity.
- *   <li>Within the priority, the rule is round robin. A call is redirected only if the chosen instance performs measurably worse or has a backlog, and only to a sibling that has spare capacity and does not answer suspiciously fast.
+ *       and then the calls return over 20 seconds. Calls leave a preferred zone in the same way,
+ *       but only as far as the other zones have spare capacity.
+ *   <li>Within the priority, the rule is round robin. A call is redirected only if the chosen
+ *       instance performs measurably worse or has a backlog, and only to a sibling that has spare
+ *       capacity and does not answer suspiciously fast.
  * </ol>
  *
- * <p>The cost of a pick does not depend on the number of instances while the first priority is healthy. This class does no I/O, and has no clock or thread: each {@code nowNanos} is the current
+ * <p>The cost of a pick does not depend on the number of instances while the first priority is
+ * healthy. This class does no I/O, and has no clock or thread: each {@code nowNanos} is the current
  * time on one monotonic clock, such as {@link System#nanoTime}. Thread-safe.
  *
  * @param <T> the type in which the HTTP or RPC client describes an instance
@@ -59,7 +63,8 @@ public final class Caller<T> {
     public static final Duration DEFAULT_EJECTION_TIME = Duration.ofMinutes(5);
 
     /**
-     * The step of a golden ratio sequence. Adding it repeatedly modulo 1 spreads calls more evenly than random numbers would.
+     * The step of a golden ratio sequence. Adding it repeatedly modulo 1 spreads calls more evenly
+     * than random numbers would.
      */
     private static final double GOLDEN_STEP = (Math.sqrt(5) - 1) / 2;
 
@@ -70,17 +75,20 @@ public final class Caller<T> {
     private static final long STALE_NANOS = TimeUnit.MINUTES.toNanos(5);
 
     /**
-     * The number of other instances whose connections are checked after an ejection, because they may be unreachable too.
+     * The number of other instances whose connections are checked after an ejection, because they
+     * may be unreachable too.
      */
     private static final int CHECKED_SIBLINGS = 2;
 
     /**
-     * Maximum number of records for instances that were called without being candidates. At the limit, all of these records are discarded.
+     * Maximum number of records for instances that were called without being candidates. At the
+     * limit, all of these records are discarded.
      */
     private static final int MAX_UNLISTED = 4096;
 
     /**
-     * Maximum number of events that wait for {@link #takeEvents}. Events beyond the limit are dropped.
+     * Maximum number of events that wait for {@link #takeEvents}. Events beyond the limit are
+     * dropped.
      */
     private static final int MAX_EVENTS = 256;
 
@@ -104,12 +112,14 @@ public final class Caller<T> {
     private long offersVersion;
 
     /**
-     * A number in [0, 1) that selects the priority level of a call when the traffic is split among several levels.
+     * A number in [0, 1) that selects the priority level of a call when the traffic is split among
+     * several levels.
      */
     private double levelFraction;
 
     /**
-     * The list of failing instances that {@link #isEnough} accepted only to send a recovery trial to one of them.
+     * The list of failing instances that {@link #isEnough} accepted only to send a recovery trial
+     * to one of them.
      */
     private @Nullable List<T> acceptedForTrial;
 
@@ -118,12 +128,14 @@ public final class Caller<T> {
     private boolean hasLeftSite;
 
     /**
-     * Whether the application's routing rules prevented the latest call from failing over to another site.
+     * Whether the application's routing rules prevented the latest call from failing over to
+     * another site.
      */
     private boolean isKeptInSite;
 
     /**
-     * A list of instances to offer to the application's routing rules, with its precomputed priority levels in case the rules filter nothing out.
+     * A list of instances to offer to the application's routing rules, with its precomputed
+     * priority levels in case the rules filter nothing out.
      */
     private record Offered<T>(List<T> instances, List<PriorityLevel<T>> levels) {}
 
@@ -161,7 +173,8 @@ public final class Caller<T> {
      * Replaces the instances of the service. This costs nothing if the list is the same object as
      * the last time, so call it before each pick.
      *
-     * @param needed the number of instances below which standby instances receive part of the calls; at least 1
+     * @param needed the number of instances below which standby instances receive part of the
+     *     calls; at least 1
      */
     public synchronized void update(List<Candidate<T>> latest, int needed, long nowNanos) {
         if (latest == candidates && needed == this.needed) {
@@ -194,7 +207,8 @@ public final class Caller<T> {
     }
 
     /**
-     * Returns the record for a candidate. It is moved over from the previous records if the process is the same, and created otherwise.
+     * Returns the record for a candidate. It is moved over from the previous records if the process
+     * is the same, and created otherwise.
      */
     private InstanceRecord carryOver(
             Map<Target, InstanceRecord> before, Target target, Candidate<T> latest, long nowNanos) {
@@ -257,7 +271,9 @@ public final class Caller<T> {
     }
 
     /**
-     * Returns instances for the application's own routing rules to filter. Pass the filtered list to {@link #isEnough} and {@link #choose}. The same list object is returned until its contents change.
+     * Returns instances for the application's own routing rules to filter. Pass the filtered list
+     * to {@link #isEnough} and {@link #choose}. The same list object is returned until its contents
+     * change.
      */
     public synchronized List<T> offer(Offer offer, long nowNanos) {
         long version = ejections.version(nowNanos);
@@ -306,7 +322,10 @@ public final class Caller<T> {
     }
 
     /**
-     * Returns whether the instances that remain after the application's rules have filtered an {@link #offer} can take the call. If so, pass the same list object to {@link #choose}. If not, apply the rules to the next wider offer. A list of failing instances is occasionally accepted to test whether they have recovered.
+     * Returns whether the instances that remain after the application's rules have filtered an
+     * {@link #offer} can take the call. If so, pass the same list object to {@link #choose}. If
+     * not, apply the rules to the next wider offer. A list of failing instances is occasionally
+     * accepted to test whether they have recovered.
      */
     public synchronized boolean isEnough(List<T> left, Collection<Target> tried, long nowNanos) {
         int wanted = Math.min(needed, left.size());
@@ -370,7 +389,8 @@ public final class Caller<T> {
     }
 
     /**
-     * Chooses an instance from the priority level that {@code fraction} selects according to the traffic split, unless a recovery trial is due.
+     * Chooses an instance from the priority level that {@code fraction} selects according to the
+     * traffic split, unless a recovery trial is due.
      */
     private Member<T> chooseAmong(
             List<PriorityLevel<T>> levels,
@@ -426,9 +446,12 @@ public final class Caller<T> {
     }
 
     /**
-     * Narrows the priority levels for a retry. A remote site in which an attempt has failed is skipped, unless only last resorts would remain. The local site is skipped only if all its instances were tried and other sites already take part of the calls.
+     * Narrows the priority levels for a retry. A remote site in which an attempt has failed is
+     * skipped, unless only last resorts would remain. The local site is skipped only if all its
+     * instances were tried and other sites already take part of the calls.
      */
-    private List<PriorityLevel<T>> withoutTriedSites(List<PriorityLevel<T>> levels, Collection<Target> tried) {
+    private List<PriorityLevel<T>> withoutTriedSites(
+            List<PriorityLevel<T>> levels, Collection<Target> tried) {
         if (tried.isEmpty()) {
             return levels;
         }
@@ -563,7 +586,9 @@ public final class Caller<T> {
     }
 
     /**
-     * Returns the connection checks that should start now, each of them only once. Call this method after every pick and after every completed call. Without checks, every ejection lasts for the maximum ejection time.
+     * Returns the connection checks that should start now, each of them only once. Call this method
+     * after every pick and after every completed call. Without checks, every ejection lasts for the
+     * maximum ejection time.
      */
     public synchronized List<Check> startChecks(long nowNanos) {
         return ejections.startChecks(nowNanos);
@@ -667,7 +692,8 @@ public final class Caller<T> {
     private Map<Target, Double> shares(long nowNanos) {
         List<PriorityLevel<T>> levels = levelsOf(offer(Offer.ALL, nowNanos), nowNanos);
         Map<Target, Double> byTarget = new LinkedHashMap<>();
-        double[] shares = levels.isEmpty() ? new double[0] : TrafficSplit.of(levels, needed, nowNanos);
+        double[] shares =
+                levels.isEmpty() ? new double[0] : TrafficSplit.of(levels, needed, nowNanos);
         for (int i = 0; i < shares.length; i++) {
             PriorityLevel<T> level = TrafficSplit.substitute(levels, levels.get(i), nowNanos);
             double each = shares[i] / level.members.size();

@@ -92,7 +92,8 @@ public record Candidate<T>(
     }
 
     /**
-     * Returns whether both candidates belong to the same priority level, so that they get equal shares of the calls while they are healthy.
+     * Returns whether both candidates belong to the same priority level, so that they get equal
+     * shares of the calls while they are healthy.
      */
     boolean isOnLevelOf(Candidate<?> other) {
         return priority == other.priority && rank == other.rank && site.equals(other.site);

@@ -11,21 +11,25 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>The concurrency limit adapts as in TCP Vegas: it grows while answers take about the usual
  * time, shrinks while they take longer, and is halved by a sign of overload. It applies only to
- * calls that the instance would take over from a sibling, and never to its regular round robin share.
+ * calls that the instance would take over from a sibling, and never to its regular round robin
+ * share.
  */
 final class ConcurrencyLimiter {
     /**
-     * A call whose end is never reported stops counting as running after this many seconds, or after this multiple of the usual call duration if that is longer.
+     * A call whose end is never reported stops counting as running after this many seconds, or
+     * after this multiple of the usual call duration if that is longer.
      */
     private static final int EXPIRY_SECONDS = 10;
 
     /**
-     * An instance has a backlog if one of its calls has been running for this multiple of the usual call duration.
+     * An instance has a backlog if one of its calls has been running for this multiple of the usual
+     * call duration.
      */
     private static final double BACKLOG_FACTOR = 2;
 
     /**
-     * The concurrency limit converges to the load at which calls take this multiple of their usual duration.
+     * The concurrency limit converges to the load at which calls take this multiple of their usual
+     * duration.
      */
     private static final double TARGET_FACTOR = 1.5;
 
@@ -33,17 +37,20 @@ final class ConcurrencyLimiter {
     private static final double STEP = 0.05;
 
     /**
-     * The lower bound of the concurrency limit, which lets an instance accept extra calls again soon after an overload.
+     * The lower bound of the concurrency limit, which lets an instance accept extra calls again
+     * soon after an overload.
      */
     private static final double MIN_LIMIT = -1;
 
     /**
-     * An instance that answers in less than this fraction of the usual duration is suspiciously fast and may not be doing the work.
+     * An instance that answers in less than this fraction of the usual duration is suspiciously
+     * fast and may not be doing the work.
      */
     private static final double TOO_QUICK_FACTOR = 0.25;
 
     /**
-     * An instance counts as suspiciously fast only if the geometric mean of its call durations is also below this fraction of the usual one.
+     * An instance counts as suspiciously fast only if the geometric mean of its call durations is
+     * also below this fraction of the usual one.
      */
     private static final double TYPICAL_FACTOR = 0.75;
 
@@ -51,14 +58,16 @@ final class ConcurrencyLimiter {
     private static final int DURATION_WINDOW = 20;
 
     /**
-     * How long after a sign of overload an idle instance may again take calls from another priority level.
+     * How long after a sign of overload an idle instance may again take calls from another priority
+     * level.
      */
     private static final long OVERLOAD_MEMORY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final SiblingBaseline group;
 
     /**
-     * The calls in the order in which they started. A finished call is removed once it reaches the head of the queue.
+     * The calls in the order in which they started. A finished call is removed once it reaches the
+     * head of the queue.
      */
     private final Queue<Call<?>> started = new ArrayDeque<>();
 
@@ -136,7 +145,9 @@ final class ConcurrencyLimiter {
     }
 
     /**
-     * Returns whether the instance may take a call from another priority level. It may get no regular calls that would raise its limit, so one call is always allowed unless it was recently overloaded.
+     * Returns whether the instance may take a call from another priority level. It may get no
+     * regular calls that would raise its limit, so one call is always allowed unless it was
+     * recently overloaded.
      */
     boolean canStandIn(long nowNanos) {
         boolean isRested =

@@ -3,7 +3,8 @@ package io.gossipdiscovery.routing;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Counts events with exponential decay, so that the value reflects roughly the last ten seconds. Not thread-safe.
+ * Counts events with exponential decay, so that the value reflects roughly the last ten seconds.
+ * Not thread-safe.
  */
 final class DecayingCounter {
     /** In this time, the weight of an event falls to 1/e. */

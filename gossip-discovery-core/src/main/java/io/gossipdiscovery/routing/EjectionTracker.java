@@ -86,7 +86,8 @@ final class EjectionTracker {
     }
 
     /**
-     * Requests a connection check of an instance that has not failed, unless it was checked recently.
+     * Requests a connection check of an instance that has not failed, unless it was checked
+     * recently.
      */
     void checkIfDue(InstanceRecord record, ConnectionFailure expected, long nowNanos) {
         if (maxNanos > 0 && isDue(record, nowNanos)) {
@@ -169,7 +170,9 @@ final class EjectionTracker {
     }
 
     /**
-     * Ends all ejections that were not caused by a refused connection. This is called when such an instance answers a call after all. The fault was then probably local, such as a DNS failure or a proxy that checks cannot use, so the other ejections are probably wrong too.
+     * Ends all ejections that were not caused by a refused connection. This is called when such an
+     * instance answers a call after all. The fault was then probably local, such as a DNS failure
+     * or a proxy that checks cannot use, so the other ejections are probably wrong too.
      */
     private void endAllButRefused(long nowNanos) {
         for (InstanceRecord record : List.copyOf(ejected)) {

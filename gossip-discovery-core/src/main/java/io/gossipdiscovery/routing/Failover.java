@@ -20,7 +20,8 @@ import java.util.stream.Collectors;
  *
  * <p>If this site has no instance to call, the first other site that has some gets the calls. If it
  * has fewer than the service {@linkplain Site#MIN_INSTANCES needs}, one instance of another site
- * stands in for each missing one. For example, if one of six needed instances is running, it gets a sixth of the calls.
+ * stands in for each missing one. For example, if one of six needed instances is running, it gets a
+ * sixth of the calls.
  *
  * @param here number of instances of this site that get calls
  * @param needed number of instances that the service needs here; 1 if no instance here says so
@@ -54,14 +55,18 @@ public record Failover(int here, int needed, Map<String, Double> shares) {
     }
 
     /**
-     * Returns the minimum number of instances that a service needs, as declared in the metadata of its local instances.
+     * Returns the minimum number of instances that a service needs, as declared in the metadata of
+     * its local instances.
      */
     static int needed(List<CatalogEntry> local) {
         return local.stream().mapToInt(Failover::minInstances).max().orElse(1);
     }
 
     /**
-     * Selects the instances for a client that ignores priorities and spreads calls evenly over a list. The result is the first priority level, filled up with standby instances if there are too few. A plain list cannot express site weights, so a drained site is included only if there is nothing better.
+     * Selects the instances for a client that ignores priorities and spreads calls evenly over a
+     * list. The result is the first priority level, filled up with standby instances if there are
+     * too few. A plain list cannot express site weights, so a drained site is included only if
+     * there is nothing better.
      */
     static <E> List<E> select(
             List<E> all,

@@ -3,12 +3,12 @@ package io.gossipdiscovery.routing;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Rates the health of an instance from 0 to 1, which determines how a caller splits calls among priorities. It is
- * an absolute measure, whereas {@link OutlierDetector} compares an instance with its siblings. Not
- * thread-safe.
+ * Rates the health of an instance from 0 to 1, which determines how a caller splits calls among
+ * priorities. It is an absolute measure, whereas {@link OutlierDetector} compares an instance with
+ * its siblings. Not thread-safe.
  *
- * <p>The score drops to 0 if most calls fail. It recovers gradually (slow start), so that a cold JVM does not get all
- * calls at once, and more slowly after each relapse.
+ * <p>The score drops to 0 if most calls fail. It recovers gradually (slow start), so that a cold
+ * JVM does not get all calls at once, and more slowly after each relapse.
  */
 final class HealthScore {
     /** The failure rate is a moving average over about this many calls. */
@@ -21,7 +21,8 @@ final class HealthScore {
     static final double RECOVERED_RATE = 0.25;
 
     /**
-     * A priority level does not take over calls from another one if its rate of declined calls, such as HTTP 404, is higher by more than this.
+     * A priority level does not take over calls from another one if its rate of declined calls,
+     * such as HTTP 404, is higher by more than this.
      */
     static final double MAX_EXTRA_DECLINE_RATE = 0.5;
 
@@ -29,7 +30,8 @@ final class HealthScore {
     private static final double FIRST_VALUE = 0.05;
 
     /**
-     * The duration of the slow start after a recovery. It doubles each time the instance fails again.
+     * The duration of the slow start after a recovery. It doubles each time the instance fails
+     * again.
      */
     private static final long FIRST_RAMP_NANOS = TimeUnit.SECONDS.toNanos(20);
 
@@ -37,14 +39,16 @@ final class HealthScore {
     private static final long MAX_RAMP_NANOS = TimeUnit.MINUTES.toNanos(5);
 
     /**
-     * If an instance recovers again within this time of its previous recovery, its slow start takes longer.
+     * If an instance recovers again within this time of its previous recovery, its slow start takes
+     * longer.
      */
     private static final long RELAPSE_NANOS = TimeUnit.MINUTES.toNanos(10);
 
     private double failureRate;
 
     /**
-     * The fraction of the instance's non-error responses that declined the request, such as HTTP 404.
+     * The fraction of the instance's non-error responses that declined the request, such as HTTP
+     * 404.
      */
     private double declineRate;
 
@@ -67,7 +71,8 @@ final class HealthScore {
     }
 
     /**
-     * Returns whether past calls count against the instance, so that it needs trial calls to show that it has recovered.
+     * Returns whether past calls count against the instance, so that it needs trial calls to show
+     * that it has recovered.
      */
     boolean needsTrial() {
         return failureRate >= RECOVERED_RATE || declineRate > MAX_EXTRA_DECLINE_RATE;
@@ -82,7 +87,9 @@ final class HealthScore {
     }
 
     /**
-     * Records the outcome of a call. If calls to all siblings have been failing, a single fault marks this instance as failing, so that a large site fails over almost as quickly as a small one.
+     * Records the outcome of a call. If calls to all siblings have been failing, a single fault
+     * marks this instance as failing, so that a large site fails over almost as quickly as a small
+     * one.
      *
      * @param faultsInARow 0 if the call had no fault. Otherwise, the length of the series of faults
      *     that the instance and its siblings have together

@@ -32,7 +32,8 @@ final class InstanceRecord {
     int turn;
 
     /**
-     * Whether the next call in this instance's priority level goes to a random member instead of following the round robin.
+     * Whether the next call in this instance's priority level goes to a random member instead of
+     * following the round robin.
      */
     boolean insertsTurn;
 
@@ -40,7 +41,8 @@ final class InstanceRecord {
     @Nullable Ejection ejection;
 
     /**
-     * Whether a connection check has confirmed the ejection. Unconfirmed ejections are not logged or displayed.
+     * Whether a connection check has confirmed the ejection. Unconfirmed ejections are not logged
+     * or displayed.
      */
     boolean isEjectionConfirmed;
 
@@ -54,7 +56,8 @@ final class InstanceRecord {
     @Nullable Long answeredNanos;
 
     /**
-     * Whether this was the only instance that the application's routing rules allowed when it was last chosen.
+     * Whether this was the only instance that the application's routing rules allowed when it was
+     * last chosen.
      */
     boolean isPinned;
 
@@ -142,7 +145,8 @@ final class InstanceRecord {
     }
 
     /**
-     * Explains why the instance is no longer an outlier. It has not necessarily recovered, because its siblings may have stopped or become just as bad.
+     * Explains why the instance is no longer an outlier. It has not necessarily recovered, because
+     * its siblings may have stopped or become just as bad.
      */
     String whyNoOutlier() {
         int failures = Integer.bitCount(failedBits & ~declinedBits);

@@ -3,7 +3,10 @@ package io.gossipdiscovery.routing;
 import io.gossipdiscovery.annotation.UnstableApi;
 
 /**
- * The increasingly wide lists of instances that a {@link Caller} offers to the application's own routing rules, such as a filter by API version. The rules get the next list only if they select no usable instance from the previous one. A rule that merely prefers some instances therefore never picks an ejected one, while a strict rule still sees every instance that could satisfy it.
+ * The increasingly wide lists of instances that a {@link Caller} offers to the application's own
+ * routing rules, such as a filter by API version. The rules get the next list only if they select
+ * no usable instance from the previous one. A rule that merely prefers some instances therefore
+ * never picks an ejected one, while a strict rule still sees every instance that could satisfy it.
  *
  * @since 0.1.0
  */

@@ -7,12 +7,12 @@ import java.util.concurrent.TimeUnit;
  * succeeds within four times the usual duration. Not thread-safe.
  *
  * <p>The method is the CUSUM test (Page, 1954). Each call adds the logarithm of a likelihood ratio:
- * how much more likely its outcome is if the instance fails a third of its calls than if it is
- * like its siblings. So a bad call weighs much if bad calls are rare, and little if they are
- * common.
+ * how much more likely its outcome is if the instance fails a third of its calls than if it is like
+ * its siblings. So a bad call weighs much if bad calls are rare, and little if they are common.
  *
  * <p>There are two sums. The <em>suspicion</em> reacts to each call and fades quickly, because it
- * only moves calls to a sibling. The <em>evidence</em> decides whether the instance is reported as an outlier, and has a much higher threshold.
+ * only moves calls to a sibling. The <em>evidence</em> decides whether the instance is reported as
+ * an outlier, and has a much higher threshold.
  */
 final class OutlierDetector {
     /** The additional fraction of bad calls that the statistical test is tuned to detect. */
@@ -25,7 +25,8 @@ final class OutlierDetector {
     private static final double PRIOR_BAD_SHARE = 0.2;
 
     /**
-     * The maximum suspicion score, which ensures that a recovered instance gets its normal share again within a minute.
+     * The maximum suspicion score, which ensures that a recovered instance gets its normal share
+     * again within a minute.
      */
     private static final double MAX_SUSPICION = 7;
 
@@ -42,12 +43,14 @@ final class OutlierDetector {
     private static final long EVIDENCE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /**
-     * An instance becomes an outlier when its evidence score exceeds this value, and remains one until the score falls to half of it.
+     * An instance becomes an outlier when its evidence score exceeds this value, and remains one
+     * until the score falls to half of it.
      */
     private static final double OUTLIER_EVIDENCE = 20;
 
     /**
-     * The maximum evidence score, which ensures that a recovered instance soon stops being an outlier.
+     * The maximum evidence score, which ensures that a recovered instance soon stops being an
+     * outlier.
      */
     private static final double MAX_EVIDENCE = 24;
 

@@ -17,7 +17,8 @@ public enum Priority {
      */
     STANDBY,
     /**
-     * The instance may not work, for example because it is suspect or draining. It gets calls only if all others are missing or fail.
+     * The instance may not work, for example because it is suspect or draining. It gets calls only
+     * if all others are missing or fail.
      */
     LAST_RESORT
 }

@@ -13,16 +13,26 @@ import java.util.function.DoubleSupplier;
 import java.util.function.Function;
 
 /**
- * A group of instances with the same priority, rank and site, which share calls equally while they are healthy. Guarded by the lock of the {@link Caller}. <p>Instances are chosen by round robin. A call is handed over to a sibling only if the chosen instance performs worse or has a backlog, and the sibling is better and has spare capacity. Fast error responses therefore attract no calls, and healthy instances are not overloaded with the calls of an outlier.
+ * A group of instances with the same priority, rank and site, which share calls equally while they
+ * are healthy. Guarded by the lock of the {@link Caller}.
+ *
+ * <p>Instances are chosen by round robin. A call is handed over to a sibling only if the chosen
+ * instance performs worse or has a backlog, and the sibling is better and has spare capacity. Fast
+ * error responses therefore attract no calls, and healthy instances are not overloaded with the
+ * calls of an outlier.
  */
 final class PriorityLevel<T> {
     /**
-     * Maximum number of siblings that are considered for taking over a call, which keeps the cost of a choice constant.
+     * Maximum number of siblings that are considered for taking over a call, which keeps the cost
+     * of a choice constant.
      */
     private static final int MAX_ASKED = 5;
 
     /**
-     * The probability that an extra random pick is inserted into the round robin after a handover. If requests alternate, such as a GET that finds nothing and a POST, round robin sends each kind to the same instance, which then looks bad. The random pick shifts that pattern without favoring any instance.
+     * The probability that an extra random pick is inserted into the round robin after a handover.
+     * If requests alternate, such as a GET that finds nothing and a POST, round robin sends each
+     * kind to the same instance, which then looks bad. The random pick shifts that pattern without
+     * favoring any instance.
      */
     private static final double EXTRA_TURN_CHANCE = 0.5;
 
@@ -30,7 +40,8 @@ final class PriorityLevel<T> {
     private static final double TOLERATED_SUSPICION = 1;
 
     /**
-     * A candidate together with its call record. The ingress of another site may appear as several members.
+     * A candidate together with its call record. The ingress of another site may appear as several
+     * members.
      */
     record Member<T>(Candidate<T> candidate, InstanceRecord record) {}
 
@@ -110,7 +121,8 @@ final class PriorityLevel<T> {
     }
 
     /**
-     * Returns the sum of the instances' health scores, capped at {@code limit}. The cap is scaled by the best score, so that a large level regains its calls as gradually as a small one.
+     * Returns the sum of the instances' health scores, capped at {@code limit}. The cap is scaled
+     * by the best score, so that a large level regains its calls as gradually as a small one.
      */
     double health(int limit, long nowNanos) {
         if (limit == 1 && members.get(0).record.health.at(nowNanos) == 1) {
@@ -128,7 +140,8 @@ final class PriorityLevel<T> {
     }
 
     /**
-     * Returns the members without duplicates. A weighted instance is listed several times, but must count only once towards the number of needed instances.
+     * Returns the members without duplicates. A weighted instance is listed several times, but must
+     * count only once towards the number of needed instances.
      */
     private List<Member<T>> distinct() {
         if (distinct == null) {
@@ -148,7 +161,9 @@ final class PriorityLevel<T> {
     }
 
     /**
-     * Returns whether this level declines far more requests than another one, like an ingress that answers 404 because it lacks the route. Such a level reports no failures, but cannot take over the other's calls.
+     * Returns whether this level declines far more requests than another one, like an ingress that
+     * answers 404 because it lacks the route. Such a level reports no failures, but cannot take
+     * over the other's calls.
      */
     boolean declinesMoreThan(PriorityLevel<?> other) {
         return declineRate() > other.declineRate() + HealthScore.MAX_EXTRA_DECLINE_RATE;

@@ -16,22 +16,26 @@ final class RecentCalls {
     private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /**
-     * How long calls must keep failing before that is reported. This leaves 5 s of margin for the guarantee that a problem is visible within 30 s.
+     * How long calls must keep failing before that is reported. This leaves 5 s of margin for the
+     * guarantee that a problem is visible within 30 s.
      */
     private static final long FAILING_NANOS = 25 * SECOND_NANOS;
 
     /**
-     * The minimum number of failed calls before a service is reported as failing, however rarely it is called.
+     * The minimum number of failed calls before a service is reported as failing, however rarely it
+     * is called.
      */
     private static final int MIN_FAILURES = 3;
 
     /**
-     * A service counts as recovered if most calls have succeeded within this period before its latest call.
+     * A service counts as recovered if most calls have succeeded within this period before its
+     * latest call.
      */
     private static final long RECOVERY_NANOS = 10 * SECOND_NANOS;
 
     /**
-     * A service counts as idle after this time without a call, or after twice the longest gap between its calls.
+     * A service counts as idle after this time without a call, or after twice the longest gap
+     * between its calls.
      */
     private static final long MIN_IDLE_NANOS = 30 * SECOND_NANOS;
 
@@ -72,7 +76,8 @@ final class RecentCalls {
     }
 
     /**
-     * Returns whether most recent calls have failed. The method looks back just far enough to cover both the minimum number of failures and the minimum duration.
+     * Returns whether most recent calls have failed. The method looks back just far enough to cover
+     * both the minimum number of failures and the minimum duration.
      */
     synchronized boolean areFailing(long nowNanos) {
         if (seconds.isEmpty() || haveRecovered()) {

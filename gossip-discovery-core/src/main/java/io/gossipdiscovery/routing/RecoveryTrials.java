@@ -10,10 +10,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
 
 /**
- * Schedules occasional trial calls to a priority level that gets no traffic because of failures, to find out whether it has recovered. The lock of
- * the caller guards it.
+ * Schedules occasional trial calls to a priority level that gets no traffic because of failures, to
+ * find out whether it has recovered. The lock of the caller guards it.
  *
- * <p>After a good trial, the next one follows at once and goes to the same instance, until it counts as healthy again. So a recovery is confirmed soon, and a lasting failure costs few calls.
+ * <p>After a good trial, the next one follows at once and goes to the same instance, until it
+ * counts as healthy again. So a recovery is confirmed soon, and a lasting failure costs few calls.
  */
 final class RecoveryTrials {
     /** One call in this many may be a trial. */
@@ -25,7 +26,8 @@ final class RecoveryTrials {
     private final DoubleSupplier random;
 
     /**
-     * Counts down the calls until the next trial. It is 0 if a trial is due, and -1 if one is overdue.
+     * Counts down the calls until the next trial. It is 0 if a trial is due, and -1 if one is
+     * overdue.
      */
     private int callsUntilTrial;
 
@@ -65,7 +67,8 @@ final class RecoveryTrials {
         double healthy = 0;
         for (int i = 0; i < shares.length && healthy < needed; i++) {
             PriorityLevel<T> level = levels.get(i);
-            boolean hasCalls = shares[i] > 0 && TrafficSplit.substitute(levels, level, nowNanos) == level;
+            boolean hasCalls =
+                    shares[i] > 0 && TrafficSplit.substitute(levels, level, nowNanos) == level;
             if (hasCalls) {
                 healthy += level.health(needed, nowNanos);
             } else if (level.failureRate() >= HealthScore.RECOVERED_RATE

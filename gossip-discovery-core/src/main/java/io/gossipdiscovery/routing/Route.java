@@ -81,7 +81,8 @@ public final class Route {
     }
 
     /**
-     * Returns a copy of this route that reflects the ejections and the failover of a {@link Caller}.
+     * Returns a copy of this route that reflects the ejections and the failover of a {@link
+     * Caller}.
      */
     Route asCalled(Set<Target> called, Set<Target> ejected, Optional<Failover> failover) {
         Set<CatalogEntry> listed = new HashSet<>(entries);
@@ -129,7 +130,8 @@ public final class Route {
         DEAD("its node was declared dead"),
 
         /**
-         * Gossip cannot confirm that the instance is running, and a check could not connect to its port.
+         * Gossip cannot confirm that the instance is running, and a check could not connect to its
+         * port.
          */
         UNREACHABLE("no node vouches for it, and its port accepts no connection"),
         /** The caller could not connect to the instance. */
@@ -186,7 +188,8 @@ public final class Route {
     }
 
     /**
-     * Returns the minimum number of local instances, which is at least 1. If there are fewer, part of the calls fail over to other sites.
+     * Returns the minimum number of local instances, which is at least 1. If there are fewer, part
+     * of the calls fail over to other sites.
      */
     @UnstableApi
     public int needed() {

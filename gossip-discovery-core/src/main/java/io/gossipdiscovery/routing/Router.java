@@ -42,8 +42,8 @@ import java.util.stream.Stream;
  * threshold.
  *
  * <p>An instance has no priority, and never gets calls, if a filter rejects it, if it has no port,
- * if it is {@linkplain PortStatus#UNREACHABLE unreachable}, or if it is neither {@code UP} nor {@code
- * DRAINING}.
+ * if it is {@linkplain PortStatus#UNREACHABLE unreachable}, or if it is neither {@code UP} nor
+ * {@code DRAINING}.
  *
  * <p>Thread-safe, and takes no lock while nothing changes. Each {@code with} method returns a new
  * router. Keep it, because it remembers its routes.
@@ -102,7 +102,8 @@ public final class Router {
     }
 
     /**
-     * Returns a router that also includes instances without a port, which is useful for listing instances rather than calling them.
+     * Returns a router that also includes instances without a port, which is useful for listing
+     * instances rather than calling them.
      */
     @UnstableApi
     public Router withInstancesWithoutPort() {
@@ -184,7 +185,9 @@ public final class Router {
     }
 
     /**
-     * Treats last-resort instances that probably work as healthy if they outnumber the healthy ones. This only takes load off healthy instances, and never prevents a failover to another site.
+     * Treats last-resort instances that probably work as healthy if they outnumber the healthy
+     * ones. This only takes load off healthy instances, and never prevents a failover to another
+     * site.
      */
     private static void applyPanicThreshold(
             List<CatalogEntry> entries,
@@ -213,7 +216,8 @@ public final class Router {
     }
 
     /**
-     * Returns the reason to report if an instance gets no calls. For an instance without any problem, that is {@link Reason#STANDBY}.
+     * Returns the reason to report if an instance gets no calls. For an instance without any
+     * problem, that is {@link Reason#STANDBY}.
      */
     private Reason reason(CatalogEntry entry, Map<Instance, PortStatus> checks) {
         if (!filter.test(entry.instance())) {

@@ -3,14 +3,16 @@ package io.gossipdiscovery.routing;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The call statistics of a group of comparable instances (same site and API version), against which each of them is measured. Not thread-safe.
+ * The call statistics of a group of comparable instances (same site and API version), against which
+ * each of them is measured. Not thread-safe.
  */
 final class SiblingBaseline {
     /** The usual duration is an average over about this time. */
     private static final double USUAL_OVER_NANOS = TimeUnit.MINUTES.toNanos(10);
 
     /**
-     * The cap on the time between two calls when they are weighted for the average, so that a call after a long pause does not dominate it.
+     * The cap on the time between two calls when they are weighted for the average, so that a call
+     * after a long pause does not dominate it.
      */
     private static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -21,7 +23,8 @@ final class SiblingBaseline {
     private static final double SLOW_FACTOR = 4;
 
     /**
-     * The minimum duration after which a call can count as hanging, however fast the responses usually are.
+     * The minimum duration after which a call can count as hanging, however fast the responses
+     * usually are.
      */
     private static final long MIN_HANGING_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 

@@ -6,11 +6,13 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Splits the calls to a service among its priority levels, according to the {@link HealthScore} of their instances.
+ * Splits the calls to a service among its priority levels, according to the {@link HealthScore} of
+ * their instances.
  */
 final class TrafficSplit {
     /**
-     * The minimum difference between the failure rates of two priority levels at which one counts as better.
+     * The minimum difference between the failure rates of two priority levels at which one counts
+     * as better.
      */
     private static final double CLEAR_DIFFERENCE = 0.25;
 
@@ -20,7 +22,8 @@ final class TrafficSplit {
      * Returns the part of the calls that each level gets. The parts add up to 1.
      *
      * <p>The starting point is the list of a discovery client: the first level, and standby
-     * instances in place of missing ones. The share of each failing instance then moves to a healthy instance that has none yet, unless that one's level fails about as often. So if all
+     * instances in place of missing ones. The share of each failing instance then moves to a
+     * healthy instance that has none yet, unless that one's level fails about as often. So if all
      * levels fail alike, the calls stay where they were. Finally, a site that is being drained
      * passes a part of its calls on.
      *
@@ -49,7 +52,8 @@ final class TrafficSplit {
     }
 
     /**
-     * Moves part of a draining site's share to another level. A later site is preferred, because the earlier levels are already short of instances.
+     * Moves part of a draining site's share to another level. A later site is preferred, because
+     * the earlier levels are already short of instances.
      */
     private static void applySiteWeight(
             List<? extends PriorityLevel<?>> levels, int from, double[] shares) {
@@ -72,13 +76,19 @@ final class TrafficSplit {
     }
 
     private static void moveFailingShare(
-            List<? extends PriorityLevel<?>> levels, int from, double[] shares, int needed, long nowNanos) {
+            List<? extends PriorityLevel<?>> levels,
+            int from,
+            double[] shares,
+            int needed,
+            long nowNanos) {
         double healthy = levels.get(from).health(needed, nowNanos);
         if (shares[from] <= healthy) {
             return;
         }
         double alike =
-                Math.max(HealthScore.RECOVERED_RATE, levels.get(from).failureRate() - CLEAR_DIFFERENCE);
+                Math.max(
+                        HealthScore.RECOVERED_RATE,
+                        levels.get(from).failureRate() - CLEAR_DIFFERENCE);
         for (int to = 0; to < shares.length && shares[from] > healthy; to++) {
             PriorityLevel<?> level = levels.get(to);
             if (level.priority() != Priority.LAST_RESORT
@@ -93,9 +103,12 @@ final class TrafficSplit {
     }
 
     /**
-     * Returns the level that should take the calls of the given level, as far as its capacity allows. This is the given level itself, unless all its instances are failing and another level fails clearly less often.
+     * Returns the level that should take the calls of the given level, as far as its capacity
+     * allows. This is the given level itself, unless all its instances are failing and another
+     * level fails clearly less often.
      */
-    static <T> PriorityLevel<T> substitute(List<PriorityLevel<T>> levels, PriorityLevel<T> own, long nowNanos) {
+    static <T> PriorityLevel<T> substitute(
+            List<PriorityLevel<T>> levels, PriorityLevel<T> own, long nowNanos) {
         PriorityLevel<T> best = own;
         if (own.health(1, nowNanos) == 0) {
             for (PriorityLevel<T> level : levels) {

@@ -54,7 +54,8 @@ public interface GossipTestCluster extends AutoCloseable {
     void leave(int node);
 
     /**
-     * Kills a node if it is running, and starts it again at the same address with its initial instances.
+     * Kills a node if it is running, and starts it again at the same address with its initial
+     * instances.
      */
     void restart(int node);
 

@@ -17,7 +17,8 @@ public final class CallbackQueue {
     private static final int MESSAGE_BYTES = 200;
 
     /**
-     * Minimum time between two log lines about failed callbacks. Remote nodes trigger the callbacks, so they could otherwise flood the log.
+     * Minimum time between two log lines about failed callbacks. Remote nodes trigger the
+     * callbacks, so they could otherwise flood the log.
      */
     private static final long LOG_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 

@@ -23,7 +23,8 @@ import java.util.function.Consumer;
 /** Passes events to its subscribers on one thread. Thread-safe. */
 public final class SubscriberQueue implements EventQueue {
     /**
-     * Maximum number of publishers with a pending notification about lost events. At the limit, the oldest notification is dropped.
+     * Maximum number of publishers with a pending notification about lost events. At the limit, the
+     * oldest notification is dropped.
      */
     private static final int MAX_LOSSES = 1024;
 
@@ -81,7 +82,8 @@ public final class SubscriberQueue implements EventQueue {
     }
 
     /**
-     * Queues a notification about lost events. Pending notifications for the same publisher are merged.
+     * Queues a notification about lost events. Pending notifications for the same publisher are
+     * merged.
      */
     public void eventsLost(EventsLost lost) {
         if (lossListeners.isEmpty()) {

@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Maintains the catalog of one node. A failure of discovery alone never removes an instance: if no live node announces it any more, it stays as a last resort until {@link PortChecks} shows that it has stopped.
+ * Maintains the catalog of one node. A failure of discovery alone never removes an instance: if no
+ * live node announces it any more, it stays as a last resort until {@link PortChecks} shows that it
+ * has stopped.
  *
  * <p>This class has no clock, does no I/O and is not thread-safe.
  */
@@ -21,7 +23,8 @@ public final class CatalogKeeper {
     private final PortChecks checks = new PortChecks();
 
     /**
-     * The time at which each node that held instances went away. An entry is kept until its orphaned instances are demoted to a last resort.
+     * The time at which each node that held instances went away. An entry is kept until its
+     * orphaned instances are demoted to a last resort.
      */
     private final Map<MemberCatalog.HolderEnd, Long> endedNanos = new HashMap<>();
 
@@ -33,7 +36,8 @@ public final class CatalogKeeper {
     }
 
     /**
-     * Updates the catalog from the latest member list, which starts with this node. Call {@link #advance} afterwards.
+     * Updates the catalog from the latest member list, which starts with this node. Call {@link
+     * #advance} afterwards.
      */
     public void update(List<Member> latest, long nowNanos) {
         MemberCatalog next = catalog.next(members, latest);

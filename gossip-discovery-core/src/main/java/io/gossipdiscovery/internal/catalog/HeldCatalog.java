@@ -32,8 +32,11 @@ import java.util.stream.Stream;
  * The instances that members hold for others, with one entry for each key, and the links of members
  * to other sites. Immutable.
  *
- * <p>Several members may announce a copy of the same instance, in which case the one with the highest claim (its version number) wins. An orphan is a copy that its member no longer announces. It is listed only until a live member announces or withdraws the same key. The links of a node that has ended stay for as
- * long as its orphans, and at least for {@link MemberCatalog#ORPHAN_TIME}.
+ * <p>Several members may announce a copy of the same instance, in which case the one with the
+ * highest claim (its version number) wins. An orphan is a copy that its member no longer announces.
+ * It is listed only until a live member announces or withdraws the same key. The links of a node
+ * that has ended stay for as long as its orphans, and at least for {@link
+ * MemberCatalog#ORPHAN_TIME}.
  */
 final class HeldCatalog {
     static final HeldCatalog EMPTY = new HeldCatalog(Map.of(), List.of(), List.of(), 0, null);
@@ -117,7 +120,8 @@ final class HeldCatalog {
     }
 
     /**
-     * Creates a catalog that reuses the unchanged lists of {@code earlier}, so that readers can detect changes by identity.
+     * Creates a catalog that reuses the unchanged lists of {@code earlier}, so that readers can
+     * detect changes by identity.
      */
     private HeldCatalog(
             Map<NodeId, Member> holders,
@@ -171,7 +175,8 @@ final class HeldCatalog {
     }
 
     /**
-     * Filters the links of nodes that have gone away. An old link is kept only if it is the latest one to a site that still has orphaned instances.
+     * Filters the links of nodes that have gone away. An old link is kept only if it is the latest
+     * one to a site that still has orphaned instances.
      */
     private List<EndedLink> stillNeeded(List<EndedLink> ended, List<Site.Link> live) {
         List<EndedLink> needed = new ArrayList<>();
@@ -247,7 +252,8 @@ final class HeldCatalog {
     }
 
     /**
-     * Returns whether a holder has lost contact with an instance. A single observer may be wrong, so if the holder then releases the instance, every node keeps it and checks its port.
+     * Returns whether a holder has lost contact with an instance. A single observer may be wrong,
+     * so if the holder then releases the instance, every node keeps it and checks its port.
      */
     private static boolean isDoubted(HeldInstance held, Member holder) {
         Optional<String> site = held.instance().site();
@@ -290,7 +296,8 @@ final class HeldCatalog {
     }
 
     /**
-     * Removes orphaned instances whose address now belongs to a member, and old orphans whose holder has been replaced by another node.
+     * Removes orphaned instances whose address now belongs to a member, and old orphans whose
+     * holder has been replaced by another node.
      */
     HeldCatalog withoutReplacedOrphans(List<Member> changed, List<Member> all) {
         if (orphans.isEmpty()) {
@@ -319,7 +326,9 @@ final class HeldCatalog {
     }
 
     /**
-     * Returns whether a member has replaced the holder of an orphan, so that it would announce the instance if it still existed. A new bridge does not qualify, because it learns of its clients only from their heartbeats.
+     * Returns whether a member has replaced the holder of an orphan, so that it would announce the
+     * instance if it still existed. A new bridge does not qualify, because it learns of its clients
+     * only from their heartbeats.
      */
     private static boolean isSuccessor(Member member, Copy orphan) {
         Member ended = Objects.requireNonNull(orphan.end).holder;
@@ -349,7 +358,8 @@ final class HeldCatalog {
     }
 
     /**
-     * Demotes the orphaned instances of a holder to a last resort. Instances without a port cannot be called, so they are removed.
+     * Demotes the orphaned instances of a holder to a last resort. Instances without a port cannot
+     * be called, so they are removed.
      */
     HeldCatalog afterOrphanTime(MemberCatalog.HolderEnd end) {
         if (!ends().contains(end)) {
@@ -368,7 +378,8 @@ final class HeldCatalog {
     }
 
     /**
-     * Returns the recent deaths, departures and restarts of nodes that left orphaned instances or links behind.
+     * Returns the recent deaths, departures and restarts of nodes that left orphaned instances or
+     * links behind.
      */
     List<MemberCatalog.HolderEnd> ends() {
         return Stream.concat(
@@ -408,7 +419,8 @@ final class HeldCatalog {
     }
 
     /**
-     * Returns the highest-ranking announcement or withdrawal of an instance by a node other than {@code self}, or null if there is none.
+     * Returns the highest-ranking announcement or withdrawal of an instance by a node other than
+     * {@code self}, or null if there is none.
      */
     @Nullable HeldInstance ofOthers(Instance.Key key, NodeId self) {
         for (Copy copy : copies.getOrDefault(key, List.of())) {

@@ -17,7 +17,9 @@ import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 
 /**
- * Tracks the instances that one node holds or has withdrawn on behalf of other processes. It assigns each a claim, the version number that resolves conflicts between nodes. The mutating methods return whether anything changed. This class has no clock and is not thread-safe.
+ * Tracks the instances that one node holds or has withdrawn on behalf of other processes. It
+ * assigns each a claim, the version number that resolves conflicts between nodes. The mutating
+ * methods return whether anything changed. This class has no clock and is not thread-safe.
  */
 public final class HeldInstanceClaims {
     private final ToIntFunction<HeldInstance> size;
@@ -51,7 +53,8 @@ public final class HeldInstanceClaims {
     }
 
     /**
-     * Starts holding an instance. Its claim is increased only if a different version of the instance would otherwise win.
+     * Starts holding an instance. Its claim is increased only if a different version of the
+     * instance would otherwise win.
      *
      * @throws IllegalArgumentException if the node has no room for it
      */
@@ -84,7 +87,8 @@ public final class HeldInstanceClaims {
     }
 
     /**
-     * Returns the lowest claim (version number) that gets the instance listed, given an earlier announcement with the same key.
+     * Returns the lowest claim (version number) that gets the instance listed, given an earlier
+     * announcement with the same key.
      */
     private static long neededClaim(Instance instance, @Nullable HeldInstance earlier) {
         if (earlier == null) {
@@ -106,7 +110,8 @@ public final class HeldInstanceClaims {
     }
 
     /**
-     * Announces that an instance is gone, even if it exists only as an orphan in the catalogs of other nodes.
+     * Announces that an instance is gone, even if it exists only as an orphan in the catalogs of
+     * other nodes.
      */
     public boolean withdraw(Instance.Key key, MemberCatalog catalog, NodeId self, long nowNanos) {
         HeldInstance best = byKey.get(key);

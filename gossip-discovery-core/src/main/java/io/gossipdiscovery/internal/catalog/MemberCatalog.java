@@ -66,14 +66,16 @@ public final class MemberCatalog implements Catalog {
     private final long version;
 
     /**
-     * The instances that the members run themselves, keyed by lower-case service name and sorted by node. No list is empty.
+     * The instances that the members run themselves, keyed by lower-case service name and sorted by
+     * node. No list is empty.
      */
     private final Map<String, List<CatalogEntry>> own;
 
     private final HeldCatalog held;
 
     /**
-     * The live instances of each service: first those that members run themselves, then those held for other processes.
+     * The live instances of each service: first those that members run themselves, then those held
+     * for other processes.
      */
     private final Map<String, List<CatalogEntry>> live;
 
@@ -197,7 +199,9 @@ public final class MemberCatalog implements Catalog {
     }
 
     /**
-     * Computes the dead instances after a membership change. An instance is dead if its member disappears without leaving gracefully. It stays dead, even after the member is forgotten, until a node is alive at that address again.
+     * Computes the dead instances after a membership change. An instance is dead if its member
+     * disappears without leaving gracefully. It stays dead, even after the member is forgotten,
+     * until a node is alive at that address again.
      */
     private Map<String, List<CatalogEntry>> nextDead(
             Collection<Member> old, List<Member> changed, List<Member> all) {
@@ -226,7 +230,8 @@ public final class MemberCatalog implements Catalog {
     }
 
     /**
-     * Returns the instances that need port checks: they could receive calls, but no responsive node confirms that they are running.
+     * Returns the instances that need port checks: they could receive calls, but no responsive node
+     * confirms that they are running.
      */
     List<CatalogEntry> doubtful() {
         List<CatalogEntry> found = new ArrayList<>();
@@ -276,7 +281,8 @@ public final class MemberCatalog implements Catalog {
     }
 
     /**
-     * Returns a catalog from which the given entries are removed if they are dead or orphaned. Entries that a live node still announces are kept.
+     * Returns a catalog from which the given entries are removed if they are dead or orphaned.
+     * Entries that a live node still announces are kept.
      */
     MemberCatalog without(Set<CatalogEntry> ended) {
         if (ended.isEmpty()) {
@@ -295,8 +301,8 @@ public final class MemberCatalog implements Catalog {
     }
 
     /**
-     * Returns the holders that have died, left or restarted since an earlier catalog. Pass each to {@link
-     * #afterOrphanTime} after {@link #ORPHAN_TIME}.
+     * Returns the holders that have died, left or restarted since an earlier catalog. Pass each to
+     * {@link #afterOrphanTime} after {@link #ORPHAN_TIME}.
      */
     List<HolderEnd> holderEndsSince(MemberCatalog earlier) {
         if (held == earlier.held) {
@@ -318,7 +324,8 @@ public final class MemberCatalog implements Catalog {
     }
 
     /**
-     * Returns the highest-ranking announcement or withdrawal of an instance by a node other than {@code self}, or null if there is none.
+     * Returns the highest-ranking announcement or withdrawal of an instance by a node other than
+     * {@code self}, or null if there is none.
      */
     @Nullable HeldInstance heldByOthers(Instance.Key key, NodeId self) {
         return held.ofOthers(key, self);
@@ -359,7 +366,8 @@ public final class MemberCatalog implements Catalog {
     }
 
     /**
-     * Merges the members' own instances of a service with the held ones, skipping held instances that duplicate an id or an address.
+     * Merges the members' own instances of a service with the held ones, skipping held instances
+     * that duplicate an id or an address.
      */
     private static List<CatalogEntry> ownFirst(List<CatalogEntry> own, List<CatalogEntry> held) {
         Set<String> ids = new HashSet<>();
@@ -408,7 +416,9 @@ public final class MemberCatalog implements Catalog {
     }
 
     /**
-     * Returns whether a member holds an instance at this address. A bridge's lease for the same application does not count, because an application can be both a member and a client of a bridge.
+     * Returns whether a member holds an instance at this address. A bridge's lease for the same
+     * application does not count, because an application can be both a member and a client of a
+     * bridge.
      */
     private static boolean holdsAddressOf(Member member, Instance other) {
         return member.held().stream()
@@ -490,7 +500,8 @@ public final class MemberCatalog implements Catalog {
         }
 
         /**
-         * Returns the index at which to insert an entry: directly after the other entries of its node.
+         * Returns the index at which to insert an entry: directly after the other entries of its
+         * node.
          */
         private static int endOfNode(List<CatalogEntry> entries, CatalogEntry entry) {
             int found = Collections.binarySearch(entries, entry, BY_NODE);

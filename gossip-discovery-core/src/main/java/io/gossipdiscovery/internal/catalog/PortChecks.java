@@ -23,9 +23,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * Checks instances whose state gossip cannot confirm by connecting to their ports. A failed check marks an instance as unreachable, so that it gets no calls. The instance counts as stopped if its port refuses the connection, or keeps timing out while this node reaches others.
+ * Checks instances whose state gossip cannot confirm by connecting to their ports. A failed check
+ * marks an instance as unreachable, so that it gets no calls. The instance counts as stopped if its
+ * port refuses the connection, or keeps timing out while this node reaches others.
  *
- * <p>If many ports fail at once, this node's own network is the likelier cause, so no instance is marked as unreachable or stopped. This class has no clock, does no I/O and is not thread-safe.
+ * <p>If many ports fail at once, this node's own network is the likelier cause, so no instance is
+ * marked as unreachable or stopped. This class has no clock, does no I/O and is not thread-safe.
  */
 public final class PortChecks {
     /**
@@ -40,17 +43,20 @@ public final class PortChecks {
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /**
-     * The maximum number of checks per second that a port gets from all nodes together. In a larger cluster, each node checks less often.
+     * The maximum number of checks per second that a port gets from all nodes together. In a larger
+     * cluster, each node checks less often.
      */
     private static final int CHECKS_PER_SECOND = 50;
 
     /**
-     * How long to wait before acting on a refused connection. Meanwhile, checks of other ports may show that this node's own network is at fault.
+     * How long to wait before acting on a refused connection. Meanwhile, checks of other ports may
+     * show that this node's own network is at fault.
      */
     private static final long REFUSAL_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     /**
-     * If this many ports of a site refuse connections and nothing there is reachable, the node assumes that a firewall is the cause.
+     * If this many ports of a site refuse connections and nothing there is reachable, the node
+     * assumes that a firewall is the cause.
      */
     private static final int MANY_REFUSALS = 3;
 
@@ -87,12 +93,14 @@ public final class PortChecks {
         int silences;
 
         /**
-         * Whether the port has ever refused a connection. This is not reset when it accepts again, because another program may have taken the port.
+         * Whether the port has ever refused a connection. This is not reset when it accepts again,
+         * because another program may have taken the port.
          */
         boolean hasRefused;
 
         /**
-         * Whether an open port is no longer evidence that the instance is running. This is set after any failed check, and when a new instance has probably replaced this one.
+         * Whether an open port is no longer evidence that the instance is running. This is set
+         * after any failed check, and when a new instance has probably replaced this one.
          */
         boolean isDiscredited;
 
@@ -177,7 +185,9 @@ public final class PortChecks {
     }
 
     /**
-     * Discards failed checks that are probably caused by this node's own network. Timeouts are discarded if more of a site is unreachable than reachable. Refused connections come from a running machine, so they are discarded only if nothing in that site is reachable.
+     * Discards failed checks that are probably caused by this node's own network. Timeouts are
+     * discarded if more of a site is unreachable than reachable. Refused connections come from a
+     * running machine, so they are discarded only if nothing in that site is reachable.
      */
     private void excuseIfManyFail() {
         Map<Optional<String>, List<Port>> sites =
@@ -195,7 +205,8 @@ public final class PortChecks {
     }
 
     /**
-     * Returns whether further refused connections could still show that a firewall is blocking this node.
+     * Returns whether further refused connections could still show that a firewall is blocking this
+     * node.
      */
     private boolean mayBeFirewall(Port port) {
         return (port.site().isPresent() || peers == 0)
@@ -237,7 +248,8 @@ public final class PortChecks {
     }
 
     /**
-     * Assumes that a new instance replaces one that is being checked. A proxy keeps the ports of dead instances open, so they would otherwise accumulate and outnumber the live ones.
+     * Assumes that a new instance replaces one that is being checked. A proxy keeps the ports of
+     * dead instances open, so they would otherwise accumulate and outnumber the live ones.
      */
     void replacedBy(Instance successor) {
         ports.values().stream()

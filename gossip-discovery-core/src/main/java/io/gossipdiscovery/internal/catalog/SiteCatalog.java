@@ -33,7 +33,8 @@ final class SiteCatalog {
     final Map<String, List<CatalogEntry>> byService = new HashMap<>();
 
     /**
-     * The imported instances that each service may fail over to, which are a subset of {@link #byService}.
+     * The imported instances that each service may fail over to, which are a subset of {@link
+     * #byService}.
      */
     final Map<String, List<CatalogEntry>> failover = new HashMap<>();
 
@@ -41,12 +42,14 @@ final class SiteCatalog {
     private final Optional<String> home;
 
     /**
-     * The last known name of this site. It is kept after the link nodes are gone, because this site's ingress calls service names that end in it.
+     * The last known name of this site. It is kept after the link nodes are gone, because this
+     * site's ingress calls service names that end in it.
      */
     private final Optional<String> lastHome;
 
     /**
-     * Creates a catalog that reuses the unchanged lists of {@code earlier}, so that readers can detect changes by identity.
+     * Creates a catalog that reuses the unchanged lists of {@code earlier}, so that readers can
+     * detect changes by identity.
      *
      * @param imports sorted by key. Those of a site to which there is no link are left out
      * @param seed differs between nodes, so that they do not all call the same imports
@@ -90,7 +93,8 @@ final class SiteCatalog {
     }
 
     /**
-     * Chooses the authoritative report when link nodes disagree about a site: the first in failover order among the nodes that reply.
+     * Chooses the authoritative report when link nodes disagree about a site: the first in failover
+     * order among the nodes that reply.
      */
     private static SiteLink leading(List<Site.Link> links) {
         return Collections.min(
@@ -130,7 +134,8 @@ final class SiteCatalog {
     }
 
     /**
-     * Sets the status of an imported instance. An orphan is suspect even if the site is linked, because a link node would announce it if it were still running.
+     * Sets the status of an imported instance. An orphan is suspect even if the site is linked,
+     * because a link node would announce it if it were still running.
      */
     private static CatalogEntry withStatus(CatalogEntry entry, boolean isLinked) {
         MemberStatus status =

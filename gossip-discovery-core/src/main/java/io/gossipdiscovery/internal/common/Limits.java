@@ -43,7 +43,8 @@ public final class Limits {
     public static final int FULL_HELD_BYTES = HELD_INSTANCES * 790;
 
     /**
-     * Maximum size of a node's held instances and withdrawals together, in bytes. The margin lets a node that is full still update and withdraw instances.
+     * Maximum size of a node's held instances and withdrawals together, in bytes. The margin lets a
+     * node that is full still update and withdraw instances.
      */
     public static final int HELD_BYTES = FULL_HELD_BYTES + 6 * 1024;
 
@@ -51,7 +52,8 @@ public final class Limits {
     public static final int PROBLEMS = 16;
 
     /**
-     * The metadata space reserved for a node's problems, in bytes. It is enough for one problem of each kind.
+     * The metadata space reserved for a node's problems, in bytes. It is enough for one problem of
+     * each kind.
      */
     public static final int PROBLEM_BYTES = 900;
 

@@ -26,7 +26,8 @@ public final class EncryptionKey {
     public static final EncryptionKey PLAIN = new EncryptionKey(0, new byte[1], null);
 
     /**
-     * The hint that error messages give for creating a key. They never contain an actual key, because logs are stored and shared.
+     * The hint that error messages give for creating a key. They never contain an actual key,
+     * because logs are stored and shared.
      */
     public static final String HOW_TO_CREATE =
             "This command creates a key: openssl rand -base64 32";
@@ -49,7 +50,8 @@ public final class EncryptionKey {
     private final SecretKey clusterKey;
 
     /**
-     * The read-only key derived from this key, or null if this key is {@code plain} or is itself read-only.
+     * The read-only key derived from this key, or null if this key is {@code plain} or is itself
+     * read-only.
      */
     private final @Nullable EncryptionKey readOnly;
 

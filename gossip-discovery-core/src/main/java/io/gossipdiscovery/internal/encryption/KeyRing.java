@@ -44,7 +44,9 @@ public record KeyRing(List<EncryptionKey> keys) {
     }
 
     /**
-     * Returns a one-byte checksum of all keys except the first, which is the sum of their ids. For {@code plain}, the id of the first key is used instead of 0, so that every additional entry changes the sum.
+     * Returns a one-byte checksum of all keys except the first, which is the sum of their ids. For
+     * {@code plain}, the id of the first key is used instead of 0, so that every additional entry
+     * changes the sum.
      */
     int otherMarks() {
         int sum = 0;

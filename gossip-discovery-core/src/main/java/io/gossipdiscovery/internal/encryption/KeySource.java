@@ -52,7 +52,9 @@ public final class KeySource {
     }
 
     /**
-     * Reads the keys of a client that does not join. Full and read-only keys cannot be mixed. Otherwise, someone with only a read-only key could forge answers to a client that has the full key.
+     * Reads the keys of a client that does not join. Full and read-only keys cannot be mixed.
+     * Otherwise, someone with only a read-only key could forge answers to a client that has the
+     * full key.
      *
      * @throws IllegalArgumentException if a key is invalid, or if the setting or file is empty
      */

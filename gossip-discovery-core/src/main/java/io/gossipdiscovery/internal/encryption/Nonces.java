@@ -25,7 +25,8 @@ final class Nonces {
     static final int BYTES = SESSION_BYTES + Integer.BYTES;
 
     /**
-     * If the wall clock and the monotonic clock drift apart by more than this between two packets, new sessions start.
+     * If the wall clock and the monotonic clock drift apart by more than this between two packets,
+     * new sessions start.
      */
     private static final long MAX_DRIFT_MILLIS = 100;
 

@@ -2,9 +2,9 @@ package io.gossipdiscovery.internal.encryption;
 
 import io.gossipdiscovery.internal.encryption.SessionKeys.SessionKey;
 import io.gossipdiscovery.internal.shared.LruMap;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.InvalidPacketException;
 import io.gossipdiscovery.internal.swim.message.PacketPrefix;
-import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
 import io.gossipdiscovery.model.Address;
@@ -242,7 +242,8 @@ public final class PacketCipher {
     }
 
     /**
-     * Decrypts a packet into {@code plain}, leaving space at the start for the packet prefix. Returns the key that decrypted it.
+     * Decrypts a packet into {@code plain}, leaving space at the start for the packet prefix.
+     * Returns the key that decrypted it.
      */
     private SessionKey decrypt(
             TransportKind transport, byte[] encrypted, byte[] plain, @Nullable SessionKey cached) {

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.internal.encryption;
 
-import io.gossipdiscovery.internal.swim.message.InvalidPacketException;
 import io.gossipdiscovery.internal.swim.message.DropReason;
+import io.gossipdiscovery.internal.swim.message.InvalidPacketException;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 
 import org.jspecify.annotations.Nullable;
@@ -20,7 +20,8 @@ import java.util.function.Function;
  */
 public final class ReadOnlyQueries {
     /**
-     * Maximum number of read-only clients that replay protection tracks. If a client is evicted, a replay of its query is answered again.
+     * Maximum number of read-only clients that replay protection tracks. If a client is evicted, a
+     * replay of its query is answered again.
      */
     private static final int MAX_READERS = 4096;
 
@@ -34,14 +35,16 @@ public final class ReadOnlyQueries {
     private static final long BURST_NANOS = TimeUnit.SECONDS.toNanos(4);
 
     /**
-     * The minimum size that an answer is charged against the rate limit, because even a short answer costs processing time.
+     * The minimum size that an answer is charged against the rate limit, because even a short
+     * answer costs processing time.
      */
     private static final long MIN_ANSWER_BYTES = 16 << 10;
 
     private final PacketCipher members;
 
     /**
-     * The cipher for read-only clients. It is created on the first query, because most nodes never receive one.
+     * The cipher for read-only clients. It is created on the first query, because most nodes never
+     * receive one.
      */
     private @Nullable PacketCipher readers;
 

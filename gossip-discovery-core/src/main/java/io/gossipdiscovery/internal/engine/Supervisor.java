@@ -35,11 +35,13 @@ public final class Supervisor {
     private static final Logger log = BackgroundLog.getLogger(Supervisor.class);
 
     /**
-     * The callbacks through which the supervisor restarts the node. They run on the supervisor's thread, and the whole restart is retried if one throws.
+     * The callbacks through which the supervisor restarts the node. They run on the supervisor's
+     * thread, and the whole restart is retried if one throws.
      */
     public interface Owner {
         /**
-         * Abandons the work that was pending on the failed engine, then creates and starts a new engine.
+         * Abandons the work that was pending on the failed engine, then creates and starts a new
+         * engine.
          */
         Engine replace(Engine failed);
 

@@ -40,7 +40,8 @@ final class EndedInstances {
     static final int MAX_INSTANCES = Message.Ended.MAX_INSTANCES;
 
     /**
-     * If a node leaves within this time of deregistering an instance, the two events are treated as a single shutdown.
+     * If a node leaves within this time of deregistering an instance, the two events are treated as
+     * a single shutdown.
      */
     private static final Duration ONE_STOP = Duration.ofMinutes(1);
 
@@ -221,7 +222,8 @@ final class EndedInstances {
     }
 
     /**
-     * Returns whether an instance stopped without ever becoming UP after a crash in its service. Recording that orderly stop would hide the crash.
+     * Returns whether an instance stopped without ever becoming UP after a crash in its service.
+     * Recording that orderly stop would hide the crash.
      */
     private boolean isFailedRestart(EndedInstance end) {
         return !end.isCrash()
@@ -272,7 +274,8 @@ final class EndedInstances {
     }
 
     /**
-     * Identifies an instance across restarts. The id alone is not enough, because it is unique only within a node.
+     * Identifies an instance across restarts. The id alone is not enough, because it is unique only
+     * within a node.
      */
     private record Identity(Instance.Key key, String host, int port) {
         static Identity of(Instance instance) {

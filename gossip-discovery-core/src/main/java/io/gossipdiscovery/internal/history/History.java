@@ -116,7 +116,8 @@ public final class History implements SwimListener {
     }
 
     /**
-     * Records held instances that have left the catalog. They are not members, so no membership event reports their end.
+     * Records held instances that have left the catalog. They are not members, so no membership
+     * event reports their end.
      */
     public void catalogChanged(MemberCatalog before, MemberCatalog after) {
         List<CatalogEntry> gone = before.heldMissingIn(after);
@@ -265,7 +266,8 @@ public final class History implements SwimListener {
     }
 
     /**
-     * Returns whether most peers are suspect, in which case this node will probably consider itself isolated again soon.
+     * Returns whether most peers are suspect, in which case this node will probably consider itself
+     * isolated again soon.
      */
     private boolean suspectsMostPeers() {
         List<Member> peers =

@@ -28,11 +28,18 @@ public final class HistoryLog implements Consumer<HistoryEntry> {
             case JOINED -> write(Level.INFO, event, "joined");
             case RESTARTED -> write(Level.INFO, event, "restarted");
             case LEFT -> write(Level.INFO, event, "left");
-            case SUSPECTED -> write(Level.INFO, event, "is suspect: it does not reply, so callers prefer other instances");
+            case SUSPECTED ->
+                    write(
+                            Level.INFO,
+                            event,
+                            "is suspect: it does not reply, so callers prefer other instances");
             case RECOVERED, RETURNED -> write(Level.INFO, event, "answers again");
             case DIED -> write(Level.WARN, event, "was " + event.detail());
             case FLAPPING ->
-                    write(Level.WARN, event, "is flapping: it fails repeatedly, so callers prefer other instances for a while");
+                    write(
+                            Level.WARN,
+                            event,
+                            "is flapping: it fails repeatedly, so callers prefer other instances for a while");
             case ISOLATED ->
                     write(
                             Level.WARN,

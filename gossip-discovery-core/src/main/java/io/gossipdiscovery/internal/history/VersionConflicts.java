@@ -23,7 +23,8 @@ public final class VersionConflicts implements SwimListener {
     static final Duration PERIOD = Duration.ofMinutes(10);
 
     /**
-     * How long after a seed's last packet a version conflict is still reported as the reason why it cannot be joined.
+     * How long after a seed's last packet a version conflict is still reported as the reason why it
+     * cannot be joined.
      */
     private static final Duration CURRENT = Duration.ofMinutes(1);
 

@@ -48,7 +48,8 @@ public final class LocalServices {
     private volatile List<SiteLink> links = List.of();
 
     /**
-     * The addresses that this node advertised before it corrected its automatic choice, and its current address.
+     * The addresses that this node advertised before it corrected its automatic choice, and its
+     * current address.
      */
     private final Set<String> formerHosts = new HashSet<>();
 
@@ -120,7 +121,8 @@ public final class LocalServices {
     }
 
     /**
-     * Rewrites the host of this node's instances after its advertised address has changed. This also applies to instances that are registered later.
+     * Rewrites the host of this node's instances after its advertised address has changed. This
+     * also applies to instances that are registered later.
      */
     synchronized void moveTo(Address address) {
         formerHosts.add(host);
@@ -202,11 +204,13 @@ public final class LocalServices {
     }
 
     /**
-     * Implements the public API on top of {@link HeldInstanceClaims}, supplying it with locking, the catalog and the current time.
+     * Implements the public API on top of {@link HeldInstanceClaims}, supplying it with locking,
+     * the catalog and the current time.
      */
     private final class Held implements HeldInstances {
         /**
-         * Expired withdrawals are removed at this interval, so that many removals are batched into one metadata update.
+         * Expired withdrawals are removed at this interval, so that many removals are batched into
+         * one metadata update.
          */
         private static final long EXPIRY_SECONDS = 10;
 

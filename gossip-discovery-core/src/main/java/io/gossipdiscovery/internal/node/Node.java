@@ -65,7 +65,8 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
     private static final Duration MAX_GRACE = Duration.ofDays(1);
 
     /**
-     * The part of the shutdown grace period that is reserved for sending the leave message. At most half of the period is reserved.
+     * The part of the shutdown grace period that is reserved for sending the leave message. At most
+     * half of the period is reserved.
      */
     private static final long LEAVE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
@@ -194,7 +195,8 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
     }
 
     /**
-     * Checks the advertised address again when the first peer is found. The initial choice may be wrong if there was no route to a seed at startup, or if the peer made contact first.
+     * Checks the advertised address again when the first peer is found. The initial choice may be
+     * wrong if there was no route to a seed at startup, or if the peer made contact first.
      */
     private void firstPeerFound() {
         List<Address> others = new ArrayList<>(peerSearch.addresses());
@@ -425,7 +427,8 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
 
     @Override
     public NodeHistorySource memory() {
-        return new NodeHistorySource(it -> SelfDescription.historyOf(this, it), history::endedInstances);
+        return new NodeHistorySource(
+                it -> SelfDescription.historyOf(this, it), history::endedInstances);
     }
 
     /**

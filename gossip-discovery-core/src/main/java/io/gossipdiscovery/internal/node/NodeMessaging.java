@@ -171,7 +171,8 @@ final class NodeMessaging implements Messaging {
     }
 
     /**
-     * Updates the size of the backlog of unconfirmed events. Called at the end of each event loop iteration.
+     * Updates the size of the backlog of unconfirmed events. Called at the end of each event loop
+     * iteration.
      */
     void turnEnded(Swim swim) {
         if (backlogBytes > 0) {

@@ -26,7 +26,8 @@ import java.util.function.Supplier;
  */
 final class Watchers {
     /**
-     * A warning is logged if a change arrives while a watcher has been blocked in one call for this long.
+     * A warning is logged if a change arrives while a watcher has been blocked in one call for this
+     * long.
      */
     static final long SLOW_CALL_SECONDS = 10;
 

@@ -36,7 +36,10 @@ public final class OwnAddresses {
     }
 
     /**
-     * Returns the distinct local addresses that this machine would use to reach the given addresses, without sending a packet. Local addresses that are themselves in the given list come first, because other nodes already know them. Addresses that other machines cannot use are omitted.
+     * Returns the distinct local addresses that this machine would use to reach the given
+     * addresses, without sending a packet. Local addresses that are themselves in the given list
+     * come first, because other nodes already know them. Addresses that other machines cannot use
+     * are omitted.
      */
     public static List<Address> addressesTowards(List<Address> others) {
         return others.stream()

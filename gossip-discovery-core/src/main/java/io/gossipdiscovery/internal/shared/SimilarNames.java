@@ -10,7 +10,8 @@ public final class SimilarNames {
     private static final int MAX_NAMES = 3;
 
     /**
-     * The minimum length of a partial name that counts as a match. Shorter ones would match too many names.
+     * The minimum length of a partial name that counts as a match. Shorter ones would match too
+     * many names.
      */
     private static final int MIN_PART_LENGTH = 3;
 

@@ -161,7 +161,9 @@ public final class TcpProbe implements AutoCloseable {
     }
 
     /**
-     * Closes the client side of the connection and waits for the server to react. Otherwise, repeated probes could fill the accept queue of a busy server, which holds only five connections in Python.
+     * Closes the client side of the connection and waits for the server to react. Otherwise,
+     * repeated probes could fill the accept queue of a busy server, which holds only five
+     * connections in Python.
      *
      * @return whether the server has closed or reset the connection, or has sent data, in time
      */

@@ -7,7 +7,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Validates the strings from which callers build a URL, so that a value for one part of the URL cannot alter the other parts. This class does no DNS lookups and is thread-safe.
+ * Validates the strings from which callers build a URL, so that a value for one part of the URL
+ * cannot alter the other parts. This class does no DNS lookups and is thread-safe.
  */
 public final class UrlParts {
     private static final Pattern WORD = Pattern.compile("\\w[\\w.-]*");
@@ -17,7 +18,8 @@ public final class UrlParts {
             Pattern.compile("((0|[1-9]\\d{0,2})\\.){3}(0|[1-9]\\d{0,2})");
 
     /**
-     * Matches host names that end in a number, such as 2130706433 or 0177.0.0.1, which resolvers interpret as IPv4 addresses.
+     * Matches host names that end in a number, such as 2130706433 or 0177.0.0.1, which resolvers
+     * interpret as IPv4 addresses.
      */
     private static final Pattern ENDS_IN_NUMBER =
             Pattern.compile("(.*\\.)?(\\d+|0[Xx]\\p{XDigit}*)\\.?");
@@ -26,7 +28,8 @@ public final class UrlParts {
     private static final Pattern PORT = Pattern.compile("-1|\\d{1,5}");
 
     /**
-     * URL schemes for which a client or gateway does not connect to the host, and which are therefore not allowed.
+     * URL schemes for which a client or gateway does not connect to the host, and which are
+     * therefore not allowed.
      */
     private static final Set<String> LOCAL_SCHEMES = Set.of("file", "forward", "jar", "lb");
 

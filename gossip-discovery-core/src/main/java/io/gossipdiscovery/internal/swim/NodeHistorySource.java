@@ -8,7 +8,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Supplies the diagnostic history, which is kept outside the protocol, for answers to read-only clients.
+ * Supplies the diagnostic history, which is kept outside the protocol, for answers to read-only
+ * clients.
  *
  * @param history returns what happened to the member at an address, one line for each step
  * @param ended returns the instances that ended in the last hour, oldest first

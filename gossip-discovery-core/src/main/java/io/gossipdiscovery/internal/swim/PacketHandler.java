@@ -3,15 +3,15 @@ package io.gossipdiscovery.internal.swim;
 import io.gossipdiscovery.internal.swim.events.ApplicationMessages;
 import io.gossipdiscovery.internal.swim.failuredetector.FailureDetector;
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
-import io.gossipdiscovery.internal.swim.membership.PeerObservations;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.membership.MemberState;
 import io.gossipdiscovery.internal.swim.membership.Membership;
+import io.gossipdiscovery.internal.swim.membership.PeerObservations;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.InvalidPacketException;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Packet;
 import io.gossipdiscovery.internal.swim.message.PacketReader;
-import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
@@ -180,7 +180,8 @@ final class PacketHandler {
     List<ByteBuffer> answerReader(Address from, ByteBuffer bytes, NodeHistorySource memory) {
         try {
             Packet packet = reader.read(TransportKind.TCP, from, bytes);
-            ReadOnlyResponseWriter answer = new ReadOnlyResponseWriter(context, members, packet.header());
+            ReadOnlyResponseWriter answer =
+                    new ReadOnlyResponseWriter(context, members, packet.header());
             if (packet.message() instanceof Message.DetailsRequest request) {
                 return answer.details(request.member(), memory.history());
             }

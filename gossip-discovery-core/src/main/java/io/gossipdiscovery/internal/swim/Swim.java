@@ -9,9 +9,9 @@ import io.gossipdiscovery.internal.swim.gossip.PropagationTracker;
 import io.gossipdiscovery.internal.swim.membership.JoinProgress;
 import io.gossipdiscovery.internal.swim.membership.MemberChange;
 import io.gossipdiscovery.internal.swim.membership.Membership;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Packet;
-import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.message.WireVersions;
 import io.gossipdiscovery.internal.swim.runtime.Listeners;
@@ -181,7 +181,10 @@ public final class Swim {
     private void applyMemberChanges() {
         MemberChange change;
         while ((change = membership.members().nextChange()) != null) {
-            membership.members().rejoinHandler().memberChanged(change); // notice the end of a partition
+            membership
+                    .members()
+                    .rejoinHandler()
+                    .memberChanged(change); // notice the end of a partition
             gossiper.memberChanged(change); // gossip the change
             failureDetector.memberChanged(change); // start, shorten or end the suspicion
             sync.memberChanged(change); // keep the seed up to date

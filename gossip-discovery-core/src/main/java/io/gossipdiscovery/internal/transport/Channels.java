@@ -26,7 +26,8 @@ import java.util.List;
  */
 final class Channels {
     /**
-     * Allocates unpooled heap buffers. A pool would reserve megabytes, although a node sends only a few packets.
+     * Allocates unpooled heap buffers. A pool would reserve megabytes, although a node sends only a
+     * few packets.
      */
     private static final ByteBufAllocator BUFFERS =
             new PreferHeapByteBufAllocator(new UnpooledByteBufAllocator(false, true));

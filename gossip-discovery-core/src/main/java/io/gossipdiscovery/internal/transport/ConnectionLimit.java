@@ -11,7 +11,8 @@ import java.util.stream.Collectors;
 
 /**
  * Limits a group of inbound connections, and the heap that they hold together. At a limit, the host
- * with the most connections loses its oldest one. An attacker therefore cannot lock others out with idle, slow or numerous connections. Used on the event loop.
+ * with the most connections loses its oldest one. An attacker therefore cannot lock others out with
+ * idle, slow or numerous connections. Used on the event loop.
  */
 final class ConnectionLimit {
     private final int maxConnections;
@@ -41,7 +42,8 @@ final class ConnectionLimit {
     }
 
     /**
-     * Records how many bytes a connection currently buffers. A single connection is allowed to exceed the limit on its own.
+     * Records how many bytes a connection currently buffers. A single connection is allowed to
+     * exceed the limit on its own.
      */
     void setBytes(InboundConnection connection, long now) {
         Long before = held.replace(connection, now);

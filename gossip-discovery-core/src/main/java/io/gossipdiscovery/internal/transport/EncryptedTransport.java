@@ -3,8 +3,8 @@ package io.gossipdiscovery.internal.transport;
 import io.gossipdiscovery.internal.encryption.KeyWarnings;
 import io.gossipdiscovery.internal.encryption.PacketCipher;
 import io.gossipdiscovery.internal.encryption.ReadOnlyQueries;
-import io.gossipdiscovery.internal.swim.message.InvalidPacketException;
 import io.gossipdiscovery.internal.swim.message.DropReason;
+import io.gossipdiscovery.internal.swim.message.InvalidPacketException;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.runtime.TcpOutcome;
 import io.gossipdiscovery.model.Address;
@@ -95,7 +95,8 @@ public final class EncryptedTransport implements Transport {
         }
 
         /**
-         * Handles the query of a read-only client. A wrong key is not logged here, because the client reports it to its own user.
+         * Handles the query of a read-only client. A wrong key is not logged here, because the
+         * client reports it to its own user.
          */
         @Override
         public List<ByteBuffer> queryReceived(Address from, ByteBuffer request) {

@@ -38,7 +38,8 @@ public final class EventLoopThread implements Executor, AutoCloseable {
     private final CompletableFuture<Throwable> firstFailure = new CompletableFuture<>();
 
     /**
-     * The error to report if the thread ends unexpectedly. It is allocated in advance, because the usual cause is that memory has run out.
+     * The error to report if the thread ends unexpectedly. It is allocated in advance, because the
+     * usual cause is that memory has run out.
      */
     private final Throwable ended =
             new IllegalStateException("The event loop or its port has ended");

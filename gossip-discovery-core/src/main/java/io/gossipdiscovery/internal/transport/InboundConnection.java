@@ -163,7 +163,8 @@ final class InboundConnection extends SimpleChannelInboundHandler<ByteBuf> {
     }
 
     /**
-     * Decodes the first frame of the connection. Its buffer grows only as bytes arrive, and is charged against the memory limit.
+     * Decodes the first frame of the connection. Its buffer grows only as bytes arrive, and is
+     * charged against the memory limit.
      */
     private final class Decoder extends LengthFieldBasedFrameDecoder {
         Decoder() {

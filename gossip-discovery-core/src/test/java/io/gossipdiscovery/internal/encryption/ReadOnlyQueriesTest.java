@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.InvalidPacketException;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.PacketWriter;
-import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeId;
 

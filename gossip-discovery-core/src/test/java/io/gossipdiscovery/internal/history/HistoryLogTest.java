@@ -51,7 +51,8 @@ class HistoryLogTest {
     void aMemberWithoutServicesIsNamedByItsAddress() {
         Member member = unknown(node(4, 200), MemberStatus.SUSPECT);
         assertThat(line(new HistoryEntry(Instant.EPOCH, Kind.SUSPECTED, member)))
-                .endsWith(" Node 10.0.0.4:7946 is suspect: it does not reply, so callers prefer other instances");
+                .endsWith(
+                        " Node 10.0.0.4:7946 is suspect: it does not reply, so callers prefer other instances");
     }
 
     @Test

@@ -5,9 +5,9 @@ import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.common.Limits;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.MetadataCodec;
-import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;

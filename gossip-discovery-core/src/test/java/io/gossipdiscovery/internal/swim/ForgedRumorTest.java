@@ -7,8 +7,8 @@ import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.DropReason;
+import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.message.WireFormat;

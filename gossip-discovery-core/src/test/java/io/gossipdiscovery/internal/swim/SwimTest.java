@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence;
-import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.DropReason;
+import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.runtime.TcpOutcome;

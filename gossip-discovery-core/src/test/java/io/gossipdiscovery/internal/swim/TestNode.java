@@ -3,12 +3,12 @@ package io.gossipdiscovery.internal.swim;
 import static io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence.NO_REPLY;
 
 import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.MetadataCodec;
 import io.gossipdiscovery.internal.swim.message.Packet;
 import io.gossipdiscovery.internal.swim.message.PacketReader;
 import io.gossipdiscovery.internal.swim.message.PacketWriter;
-import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.RumorCodec;
 import io.gossipdiscovery.internal.swim.message.TransportKind;

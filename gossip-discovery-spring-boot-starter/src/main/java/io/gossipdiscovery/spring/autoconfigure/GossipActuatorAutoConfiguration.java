@@ -104,7 +104,8 @@ public final class GossipActuatorAutoConfiguration {
         }
 
         /**
-         * Replaces Spring Boot's readiness indicator, which backs off because this bean has the same name.
+         * Replaces Spring Boot's readiness indicator, which backs off because this bean has the
+         * same name.
          */
         @Bean
         @ConditionalOnMissingBean(name = "readinessStateHealthIndicator")

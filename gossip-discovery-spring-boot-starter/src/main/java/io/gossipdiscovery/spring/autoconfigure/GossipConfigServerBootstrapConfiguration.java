@@ -23,7 +23,8 @@ import java.util.List;
 final class GossipConfigServerBootstrapConfiguration {
 
     /**
-     * Creates the Config Server lookup. It also consults another registry if that provides a lookup function or a discovery client.
+     * Creates the Config Server lookup. It also consults another registry if that provides a lookup
+     * function or a discovery client.
      */
     @Bean
     @Primary

@@ -15,12 +15,12 @@ import io.gossipdiscovery.spring.internal.node.ConfigMapping;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.node.NodeSettings;
 import io.gossipdiscovery.spring.internal.node.StartupJoin;
-import io.gossipdiscovery.spring.internal.registration.ShutdownDrain;
+import io.gossipdiscovery.spring.internal.registration.BlockingRunnerWarning;
 import io.gossipdiscovery.spring.internal.registration.GossipAutoServiceRegistration;
 import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
 import io.gossipdiscovery.spring.internal.registration.OwnInstance;
-import io.gossipdiscovery.spring.internal.registration.BlockingRunnerWarning;
 import io.gossipdiscovery.spring.internal.registration.SettingsRefresh;
+import io.gossipdiscovery.spring.internal.registration.ShutdownDrain;
 import io.gossipdiscovery.spring.internal.registration.StatusFileCheck;
 import io.gossipdiscovery.spring.internal.settings.BridgePorts;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
@@ -196,7 +196,8 @@ public final class GossipDiscoveryAutoConfiguration {
     }
 
     /**
-     * Drains the instances of a child context at shutdown. The context that owns the node uses the bean above instead.
+     * Drains the instances of a child context at shutdown. The context that owns the node uses the
+     * bean above instead.
      */
     @Bean
     @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)

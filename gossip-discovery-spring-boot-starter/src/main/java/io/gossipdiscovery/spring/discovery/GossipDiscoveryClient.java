@@ -107,7 +107,10 @@ public class GossipDiscoveryClient implements DiscoveryClient {
         try {
             return filter.isWanted(instance);
         } catch (RuntimeException e) {
-            log.warn("Ignored {}, because an InstanceFilter failed: {}", instance, TextSanitizer.of(e));
+            log.warn(
+                    "Ignored {}, because an InstanceFilter failed: {}",
+                    instance,
+                    TextSanitizer.of(e));
             log.debug("{} failed for {}", filter, instance, e);
             return false;
         }

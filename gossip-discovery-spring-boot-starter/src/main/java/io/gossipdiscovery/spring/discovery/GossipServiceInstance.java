@@ -50,8 +50,8 @@ public final class GossipServiceInstance implements ServiceInstance {
 
     /**
      * Wraps an instance that a caller has found under a name. If it runs in {@linkplain #SITE
-     * another site}, the site is part of its service id for a name such as {@code orders--west}, and
-     * part of its instance id for the plain name.
+     * another site}, the site is part of its service id for a name such as {@code orders--west},
+     * and part of its instance id for the plain name.
      */
     @UnstableApi
     public static GossipServiceInstance of(String askedName, Instance instance) {
@@ -149,7 +149,8 @@ public final class GossipServiceInstance implements ServiceInstance {
     }
 
     /**
-     * Returns the URI scheme, ensuring that metadata cannot downgrade a secure instance to plain text.
+     * Returns the URI scheme, ensuring that metadata cannot downgrade a secure instance to plain
+     * text.
      */
     private static String scheme(String announced, boolean isSecure) {
         boolean isPlain = announced.equalsIgnoreCase("http") || announced.equalsIgnoreCase("ws");

@@ -52,8 +52,9 @@ public interface GossipNode {
      * Returns the same as {@link #catalog}, but not before the node has its first view of the
      * cluster. Starts the node if it has never run.
      *
-     * <p>Blocks only shortly after the node has started: for a few seconds, or up to the join timeout if that is longer. Never blocks an event loop of Reactor or Netty.
-     * Logs a warning once if it returns without a view.
+     * <p>Blocks only shortly after the node has started: for a few seconds, or up to the join
+     * timeout if that is longer. Never blocks an event loop of Reactor or Netty. Logs a warning
+     * once if it returns without a view.
      *
      * @throws StartFailedException if this call starts the node, and it cannot listen
      */

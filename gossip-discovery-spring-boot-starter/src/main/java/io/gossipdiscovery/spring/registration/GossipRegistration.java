@@ -49,14 +49,17 @@ public final class GossipRegistration implements Registration {
     }
 
     /**
-     * Applies a function to the instance atomically, so that a concurrent change is not lost. Register this object again to publish the change.
+     * Applies a function to the instance atomically, so that a concurrent change is not lost.
+     * Register this object again to publish the change.
      */
     public synchronized void change(UnaryOperator<Instance> change) {
         current = checked(change.apply(current.instance()));
     }
 
     /**
-     * Sets a callback that runs after each change made through {@link #getMetadata}, on the thread that made the change. This method is meant for the service registry rather than for applications.
+     * Sets a callback that runs after each change made through {@link #getMetadata}, on the thread
+     * that made the change. This method is meant for the service registry rather than for
+     * applications.
      */
     @UnstableApi
     public void onMetadataChange(Runnable publisher) {

@@ -5,7 +5,8 @@ import io.gossipdiscovery.model.InstanceStatus;
 
 /**
  * Lets an operator override the status of all instances that this application has registered. The
- * bean exists if the application registers itself, and does nothing until it has. Thread-safe. Only this library implements this interface.
+ * bean exists if the application registers itself, and does nothing until it has. Thread-safe. Only
+ * this library implements this interface.
  *
  * @since 0.1.0
  */

@@ -51,7 +51,9 @@ class ProblemsOnThePageTest {
         cluster.announce("edge-1", ProblemKind.BRIDGE_FULL, "It refuses further Eureka clients.");
         awaitHeadline(CALM, "The bridge edge-1 is full.", "full");
         cluster.announce(
-                "edge-1", ProblemKind.BRIDGE_SELF_PRESERVATION, "<b>Most heartbeats</b> are missing.");
+                "edge-1",
+                ProblemKind.BRIDGE_SELF_PRESERVATION,
+                "<b>Most heartbeats</b> are missing.");
         awaitHeadline(CALM, "may have ended. <b>Most heartbeats</b> are missing.", "doubt");
         cluster.announce(
                 "stock-1",

@@ -112,7 +112,9 @@ class HeldSwarmTest {
     }
 
     private void change(SimNode node, BiPredicate<HeldInstanceClaims, MemberCatalog> change) {
-        HeldInstanceClaims own = claims.computeIfAbsent(node.events(), any -> new HeldInstanceClaims(MetadataCodec::size));
+        HeldInstanceClaims own =
+                claims.computeIfAbsent(
+                        node.events(), any -> new HeldInstanceClaims(MetadataCodec::size));
         if (change.test(own, (MemberCatalog) node.catalog())) {
             cluster.setHeld(node.index(), own.announced());
         }

@@ -88,7 +88,8 @@ final class ManyLinks {
                 (double) (ManagementFactory.getThreadMXBean().getThreadCount() - threads) / cells,
                 (OwnJvm.usedHeap() - heap) / 1e6 / cells);
         OwnJvm.print("a new instance is known in all other sites", "%s", changes());
-        OwnJvm.print("catalogs with a disconnected site or a missing import", "%d", incomplete.get());
+        OwnJvm.print(
+                "catalogs with a disconnected site or a missing import", "%d", incomplete.get());
     }
 
     private void startNode(int cell) {

@@ -15,9 +15,9 @@ import io.gossipdiscovery.bridge.internal.link.SiteSettings;
 import io.gossipdiscovery.bridge.internal.link.SiteWeight;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
-import io.gossipdiscovery.bridge.internal.runtime.ThreadFailureGuard;
 import io.gossipdiscovery.bridge.internal.runtime.Scheduler;
 import io.gossipdiscovery.bridge.internal.runtime.ServerPorts;
+import io.gossipdiscovery.bridge.internal.runtime.ThreadFailureGuard;
 import io.gossipdiscovery.internal.shared.BackgroundLog;
 import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.model.Subscription;
@@ -132,7 +132,10 @@ public final class LinkNode implements AutoCloseable {
         links.forEach(Link::announce);
         eachTick(() -> links.forEach(link -> link.tick(System.nanoTime())));
         fileReader.scheduleWithFixedDelay(
-                ThreadFailureGuard.task(() -> reload(keys)), RELOAD_SECONDS, RELOAD_SECONDS, TimeUnit.SECONDS);
+                ThreadFailureGuard.task(() -> reload(keys)),
+                RELOAD_SECONDS,
+                RELOAD_SECONDS,
+                TimeUnit.SECONDS);
     }
 
     private void reload(List<LinkKeys> keys) {
@@ -192,7 +195,8 @@ public final class LinkNode implements AutoCloseable {
     }
 
     private void eachTick(Runnable task) {
-        loop.scheduleWithFixedDelay(ThreadFailureGuard.task(task), 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
+        loop.scheduleWithFixedDelay(
+                ThreadFailureGuard.task(task), 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Returns the address that other sites poll, or empty if this node does not listen. */
@@ -206,8 +210,8 @@ public final class LinkNode implements AutoCloseable {
     }
 
     /**
-     * Closes the port, and announces that the links are disconnected. The node keeps the imports, so that
-     * they outlive it. A second call does nothing.
+     * Closes the port, and announces that the links are disconnected. The node keeps the imports,
+     * so that they outlive it. A second call does nothing.
      */
     @Override
     public void close() {

@@ -10,9 +10,9 @@ import io.gossipdiscovery.bridge.internal.dns.DnsServer;
 import io.gossipdiscovery.bridge.internal.eureka.EurekaApi;
 import io.gossipdiscovery.bridge.internal.http.AccessCheck;
 import io.gossipdiscovery.bridge.internal.http.ConnectionQuotas;
-import io.gossipdiscovery.bridge.internal.http.RequestHandler;
 import io.gossipdiscovery.bridge.internal.http.HttpConnection;
 import io.gossipdiscovery.bridge.internal.http.HttpStatusException;
+import io.gossipdiscovery.bridge.internal.http.RequestHandler;
 import io.gossipdiscovery.bridge.internal.prometheus.PrometheusApi;
 import io.gossipdiscovery.bridge.internal.prometheus.StatusApi;
 import io.gossipdiscovery.bridge.internal.readiness.ReadinessTracker;
@@ -48,14 +48,18 @@ public final class RunningBridge implements Bridge {
 
     /** The problems that a bridge announces. They end when it is closed. */
     private static final List<ProblemKind> PROBLEMS =
-            List.of(ProblemKind.BRIDGE_SELF_PRESERVATION, ProblemKind.BRIDGE_FULL, ProblemKind.BRIDGE_OPEN);
+            List.of(
+                    ProblemKind.BRIDGE_SELF_PRESERVATION,
+                    ProblemKind.BRIDGE_FULL,
+                    ProblemKind.BRIDGE_OPEN);
 
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private final EventLoopGroup thread;
     private final BridgeContext context;
     private final BridgeSecurity security;
     private final ReadinessTracker startup;
-    private final ConnectionQuotas connections = new ConnectionQuotas(ConnectionQuotas.Limits.standard());
+    private final ConnectionQuotas connections =
+            new ConnectionQuotas(ConnectionQuotas.Limits.standard());
     private final Map<Api, InetSocketAddress> addresses = new EnumMap<>(Api.class);
 
     /** The watchers that the parts have added to the node. */
@@ -133,7 +137,8 @@ public final class RunningBridge implements Bridge {
     }
 
     private static <T> T notFound(Object request) {
-        throw new HttpStatusException(404, "This port serves only /prometheus, /metrics and /health.");
+        throw new HttpStatusException(
+                404, "This port serves only /prometheus, /metrics and /health.");
     }
 
     private InetSocketAddress serveHttp(Api api, InetSocketAddress address, RequestHandler routes) {

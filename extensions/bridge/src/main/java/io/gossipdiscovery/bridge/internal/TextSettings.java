@@ -34,7 +34,8 @@ public final class TextSettings {
     /**
      * Creates a view of the settings, which are read on demand.
      *
-     * @param values returns the value for a name, or an empty string. List items are separated by commas
+     * @param values returns the value for a name, or an empty string. List items are separated by
+     *     commas
      */
     public TextSettings(UnaryOperator<String> values) {
         this.values = values;

@@ -46,7 +46,8 @@ final class LinkProperties {
     }
 
     /**
-     * Returns whether links are enabled and at least one link setting is present, even a misspelled one.
+     * Returns whether links are enabled and at least one link setting is present, even a misspelled
+     * one.
      */
     boolean isSet() {
         return Binder.get(environment).bind(PREFIX + "enabled", Boolean.class).orElseGet(() -> true)
@@ -67,7 +68,9 @@ final class LinkProperties {
     }
 
     /**
-     * Reads the links from the property sources in order of precedence, stopping after the first source that names a site. A profile thus replaces the whole list, as usual in Spring, while an environment variable can still override a single value.
+     * Reads the links from the property sources in order of precedence, stopping after the first
+     * source that names a site. A profile thus replaces the whole list, as usual in Spring, while
+     * an environment variable can still override a single value.
      */
     private List<Map<String, String>> links() {
         List<ConfigurationPropertySource> sources = new ArrayList<>();

@@ -21,9 +21,9 @@ import com.sun.net.httpserver.HttpsServer;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.LinkNode;
-import io.gossipdiscovery.bridge.internal.link.PollResponse;
 import io.gossipdiscovery.bridge.internal.link.LinkCipher;
 import io.gossipdiscovery.bridge.internal.link.PollFailure;
+import io.gossipdiscovery.bridge.internal.link.PollResponse;
 import io.gossipdiscovery.bridge.sites.Proxy.Reply;
 import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.shared.node.NodeAccess;

@@ -68,7 +68,8 @@ public record ClusterView(Address node, List<Member> members) {
     }
 
     /**
-     * Returns a text such as "orders: 2 of 6 here, 67 % of calls go to west" if the service is failing over.
+     * Returns a text such as "orders: 2 of 6 here, 67 % of calls go to west" if the service is
+     * failing over.
      */
     public static Optional<String> failoverText(Catalog catalog, String service) {
         Route route = route(catalog, service);

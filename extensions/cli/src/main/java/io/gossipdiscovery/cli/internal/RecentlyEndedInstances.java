@@ -35,7 +35,8 @@ import java.util.TreeSet;
  */
 public record RecentlyEndedInstances(List<EndedInstance> instances) {
     /**
-     * The number of long-running nodes to ask, since a node knows only about instances that ended while it was running.
+     * The number of long-running nodes to ask, since a node knows only about instances that ended
+     * while it was running.
      */
     private static final int WITNESSES = 3;
 
@@ -76,7 +77,8 @@ public record RecentlyEndedInstances(List<EndedInstance> instances) {
     }
 
     /**
-     * Chooses between two reports about an instance. It prefers the later process, then the report with a known cause, then the one from the older node.
+     * Chooses between two reports about an instance. It prefers the later process, then the report
+     * with a known cause, then the one from the older node.
      */
     private static EndedInstance better(EndedInstance first, EndedInstance second) {
         if (!first.node().equals(second.node())) {

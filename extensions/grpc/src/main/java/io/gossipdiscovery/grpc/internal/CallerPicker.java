@@ -86,7 +86,8 @@ final class CallerPicker extends SubchannelPicker {
     }
 
     /**
-     * Reports the outcome of a streaming call. A stream may last for hours, so it is not counted as running. It is not reported if the client or a deadline has ended it.
+     * Reports the outcome of a streaming call. A stream may last for hours, so it is not counted as
+     * running. It is not reported if the client or a deadline has ended it.
      */
     private final class StreamTracer extends ClientStreamTracer {
         private final Server server;

@@ -60,7 +60,9 @@ final class GossipNameResolver extends NameResolver {
      * Returns the name that TLS checks. It is the one that the caller has asked for. If it were the
      * instance's host, each member could answer for each service with its own certificate.
      *
-     * <p>The servers of {@code ledger--west} have the certificate of {@code ledger}. The site suffix is recognized by its syntax alone, because any member could manipulate the list of known sites.
+     * <p>The servers of {@code ledger--west} have the certificate of {@code ledger}. The site
+     * suffix is recognized by its syntax alone, because any member could manipulate the list of
+     * known sites.
      */
     @Override
     public String getServiceAuthority() {
@@ -132,7 +134,8 @@ final class GossipNameResolver extends NameResolver {
     }
 
     /**
-     * Starts watching the catalog. A new watcher is called immediately, so no change since the lookup is missed.
+     * Starts watching the catalog. A new watcher is called immediately, so no change since the
+     * lookup is missed.
      */
     private void watch(GossipDiscovery node) {
         if (node != watched) {
@@ -144,7 +147,8 @@ final class GossipNameResolver extends NameResolver {
 
     private void publish(Listener2 listener, ResolvedInstances found) {
         if (!found.groups().isEmpty()) {
-            Attributes attributes = Attributes.newBuilder().set(ResolvedInstances.KEY, found).build();
+            Attributes attributes =
+                    Attributes.newBuilder().set(ResolvedInstances.KEY, found).build();
             listener.onResult(result(found.groups()).setAttributes(attributes).build());
             return;
         }
@@ -158,7 +162,9 @@ final class GossipNameResolver extends NameResolver {
     }
 
     /**
-     * Makes the channel drop its connections without affecting running calls. A gRPC policy ignores errors and empty lists while it is connected, so it would keep calling the last instance. Switching to another policy and back gives the channel a fresh one.
+     * Makes the channel drop its connections without affecting running calls. A gRPC policy ignores
+     * errors and empty lists while it is connected, so it would keep calling the last instance.
+     * Switching to another policy and back gives the channel a fresh one.
      */
     private void dropConnections(Listener2 listener) {
         ConfigOrError other = args.getServiceConfigParser().parseServiceConfig(PICK_FIRST);

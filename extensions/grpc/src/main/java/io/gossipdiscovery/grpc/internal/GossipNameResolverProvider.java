@@ -44,7 +44,8 @@ public final class GossipNameResolverProvider extends NameResolverProvider {
     }
 
     /**
-     * Returns the lowest priority, because gRPC uses the provider with the highest priority for all targets without a scheme.
+     * Returns the lowest priority, because gRPC uses the provider with the highest priority for all
+     * targets without a scheme.
      */
     @Override
     protected int priority() {

@@ -94,7 +94,8 @@ final class GossipPolicy extends LoadBalancer {
     }
 
     /**
-     * Registers the callers with the channel's node, so that it reports a problem if most calls fail. A channel with another resolver has no node.
+     * Registers the callers with the channel's node, so that it reports a problem if most calls
+     * fail. A channel with another resolver has no node.
      */
     private void reportToNode() {
         InstanceSource source = helper.getNameResolverArgs().getArg(InstanceSource.KEY);

@@ -65,7 +65,8 @@ public final class InstanceSource {
     }
 
     /**
-     * Returns the current route of a service. This may block, and propagates exceptions thrown by filters.
+     * Returns the current route of a service. This may block, and propagates exceptions thrown by
+     * filters.
      */
     Route route(String service) {
         return router.route(catalog.apply(service), service);

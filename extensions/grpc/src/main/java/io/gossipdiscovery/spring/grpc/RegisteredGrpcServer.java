@@ -43,7 +43,8 @@ final class RegisteredGrpcServer implements RegisteredServer, Ordered {
     }
 
     /**
-     * Returns whether the server uses TLS according to the settings, because gRPC does not expose it. Channels do not rely on this value.
+     * Returns whether the server uses TLS according to the settings, because gRPC does not expose
+     * it. Channels do not rely on this value.
      */
     private boolean hasTls() {
         Environment settings = context.getEnvironment();

@@ -110,7 +110,8 @@ final class GossipRegistryMerger implements RegistryMerger, SmartLifecycle, Auto
     }
 
     /**
-     * Removes the local site's suffix from a name such as {@code orders--east}, because other registries do not know it.
+     * Removes the local site's suffix from a name such as {@code orders--east}, because other
+     * registries do not know it.
      */
     String nameInOtherRegistry(String service) {
         Optional<String> home = node.catalog().home();

@@ -25,12 +25,14 @@ final class InstanceLifetimes {
     static final long NEW_NANOS = TimeUnit.MINUTES.toNanos(3);
 
     /**
-     * The time that another registry and its caches may need to drop a crashed instance. If it is still listed after that, it is assumed to be running.
+     * The time that another registry and its caches may need to drop a crashed instance. If it is
+     * still listed after that, it is assumed to be running.
      */
     static final long ENDED_NANOS = TimeUnit.MINUTES.toNanos(5);
 
     /**
-     * An instance that is seen as UP within this time after this node started is assumed to be older than the node.
+     * An instance that is seen as UP within this time after this node started is assumed to be
+     * older than the node.
      */
     private static final long JOIN_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -44,7 +46,8 @@ final class InstanceLifetimes {
     }
 
     /**
-     * What is known about one instance. {@code nanos} is the time at which it ended or, if it is still running, at which it appeared.
+     * What is known about one instance. {@code nanos} is the time at which it ended or, if it is
+     * still running, at which it appeared.
      */
     private record Seen(boolean hasEnded, boolean wasThereBefore, long nanos) {}
 

@@ -43,7 +43,8 @@ import java.util.stream.Stream;
  */
 final class InstanceListMerger {
     /**
-     * Maximum number of ids in {@link #verdicts}. At the limit, the least recently used one is dropped.
+     * Maximum number of ids in {@link #verdicts}. At the limit, the least recently used one is
+     * dropped.
      */
     private static final int MAX_IDS = 10_000;
 
@@ -53,7 +54,8 @@ final class InstanceListMerger {
         /** The other registry used to list the instance, but has removed it. */
         TAKEN_OUT,
         /**
-         * The other registry lists other instances but has never listed this one, although it has had enough time.
+         * The other registry lists other instances but has never listed this one, although it has
+         * had enough time.
          */
         LEFT_OUT
     }
@@ -311,7 +313,9 @@ final class InstanceListMerger {
         }
 
         /**
-         * Returns whether an instance that gossip leaves out may still be called if the other registry lists it. That is the case if only its gossip connection has failed, or if its application runners have not finished.
+         * Returns whether an instance that gossip leaves out may still be called if the other
+         * registry lists it. That is the case if only its gossip connection has failed, or if its
+         * application runners have not finished.
          */
         private boolean isOnlyInDoubt(CatalogEntry entry, boolean isSameProcess) {
             Route.Reason reason = index.route.leftOut().get(entry);

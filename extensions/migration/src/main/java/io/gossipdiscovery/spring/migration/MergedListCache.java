@@ -57,7 +57,8 @@ final class MergedListCache {
     private final long keptNanos;
 
     /**
-     * The cached answers of the other registry by service. Only the load balancer caches them, and it has one cache per service.
+     * The cached answers of the other registry by service. Only the load balancer caches them, and
+     * it has one cache per service.
      */
     private final Map<String, Answer> kept = new ConcurrentHashMap<>();
 

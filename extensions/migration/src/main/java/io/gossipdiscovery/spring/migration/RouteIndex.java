@@ -52,7 +52,8 @@ final class RouteIndex {
     }
 
     /**
-     * Finds gossip's entry for an instance. Processes restored from the same checkpoint share an id, so ties are broken by address.
+     * Finds gossip's entry for an instance. Processes restored from the same checkpoint share an
+     * id, so ties are broken by address.
      */
     @Nullable CatalogEntry of(ServiceInstance their) {
         String id = SharedInstanceId.of(their);

@@ -27,7 +27,8 @@ abstract class ServiceRegistryEndpointExtension {
     }
 
     /**
-     * Sets the status in both registries. It changes in gossip even if the other registry cannot be reached.
+     * Sets the status in both registries. It changes in gossip even if the other registry cannot be
+     * reached.
      */
     @WriteOperation
     public WebEndpointResponse<?> setStatus(String status) {
@@ -45,7 +46,8 @@ abstract class ServiceRegistryEndpointExtension {
     }
 
     /**
-     * Overrides the status in gossip. UP cancels the override, because Consul has no separate value for that and readiness must apply again.
+     * Overrides the status in gossip. UP cancels the override, because Consul has no separate value
+     * for that and readiness must apply again.
      */
     private void setInGossip(String status) {
         Registration ofEndpoint = beans.getBeanProvider(Registration.class).getIfUnique();

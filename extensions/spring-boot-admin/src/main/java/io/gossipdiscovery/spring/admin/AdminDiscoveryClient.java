@@ -33,21 +33,24 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What Spring Boot Admin sees: the answers of the application's discovery client, and also the unhealthy
- * and the crashed instances. Admin then checks their health itself, and notifies. Starting and
- * stopping instances are left out, because their health would cause a notification in each rollout.
+ * What Spring Boot Admin sees: the answers of the application's discovery client, and also the
+ * unhealthy and the crashed instances. Admin then checks their health itself, and notifies.
+ * Starting and stopping instances are left out, because their health would cause a notification in
+ * each rollout.
  *
  * <p>Admin first asks for the services, then for the instances of each. All answers of such a round
  * use the instances of one moment. Thread-safe.
  */
 final class AdminDiscoveryClient implements DiscoveryClient, AutoCloseable {
     /**
-     * The metadata key for the status of an instance that is not UP. Changing the metadata makes Admin check the health immediately.
+     * The metadata key for the status of an instance that is not UP. Changing the metadata makes
+     * Admin check the health immediately.
      */
     static final String STATUS = "gossip.status";
 
     /**
-     * The interval at which Admin is prompted to refresh while crashed instances are listed, so that expired ones disappear.
+     * The interval at which Admin is prompted to refresh while crashed instances are listed, so
+     * that expired ones disappear.
      */
     private static final Duration REFRESH_INTERVAL = Duration.ofMinutes(1);
 
@@ -153,7 +156,8 @@ final class AdminDiscoveryClient implements DiscoveryClient, AutoCloseable {
     }
 
     /**
-     * Returns whether Admin should monitor an instance. A starting instance is included if it replaces a crashed one, so that Admin reports the recovery.
+     * Returns whether Admin should monitor an instance. A starting instance is included if it
+     * replaces a crashed one, so that Admin reports the recovery.
      */
     private boolean isWatched(MonitoredInstances.Entry it, String address) {
         return it.hasCrashed()

@@ -45,7 +45,8 @@ final class BusEventCodec {
     private final ServiceMatcher self;
 
     /**
-     * The event types that this application rejects. They are determined at startup, so that an event that sets properties cannot enable further types.
+     * The event types that this application rejects. They are determined at startup, so that an
+     * event that sets properties cannot enable further types.
      */
     private final Map<Class<?>, String> forbidden = new HashMap<>(SWITCHES);
 

@@ -56,7 +56,8 @@ final class GossipBusBridge implements BusBridge {
     }
 
     /**
-     * Subscribes to the bus events of all members. Handling one may take a long time, for example for a context refresh.
+     * Subscribes to the bus events of all members. Handling one may take a long time, for example
+     * for a context refresh.
      */
     List<Subscription> subscribe(Messaging messaging) {
         EventQueue queue = messaging.newEventQueue("bus");

@@ -39,7 +39,8 @@ public @interface FakeInstance {
     String[] metadata() default {};
 
     /**
-     * The zero-based number of the node that registers the instance. By default, instances are assigned to the nodes by round robin.
+     * The zero-based number of the node that registers the instance. By default, instances are
+     * assigned to the nodes by round robin.
      */
     int node() default -1;
 

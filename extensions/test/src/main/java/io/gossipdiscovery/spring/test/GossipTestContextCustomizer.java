@@ -37,7 +37,8 @@ record GossipTestContextCustomizer(ClusterSpec spec) implements ContextCustomize
                 registry,
                 TestClusterLifecycle.class,
                 new RootBeanDefinition(
-                        TestClusterLifecycle.class, () -> new TestClusterLifecycle(spec, network, context)));
+                        TestClusterLifecycle.class,
+                        () -> new TestClusterLifecycle(spec, network, context)));
         add(
                 registry,
                 GossipTestCluster.class,

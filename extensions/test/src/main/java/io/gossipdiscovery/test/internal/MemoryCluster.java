@@ -29,7 +29,8 @@ public final class MemoryCluster implements GossipTestCluster {
     private static final String HOST = "127.0.0.1";
 
     /**
-     * The default time to wait for convergence. It exceeds the 30 s that nodes wait for a frozen member.
+     * The default time to wait for convergence. It exceeds the 30 s that nodes wait for a frozen
+     * member.
      */
     private static final Duration CONVERGENCE_TIMEOUT = Duration.ofSeconds(60);
 

@@ -50,7 +50,8 @@ record ClientBuilderCall(Object builder, Method build, @Nullable Object[] settin
     }
 
     /**
-     * Fails unless the HTTP library is one in which TLS can be configured after the application's customizers have run.
+     * Fails unless the HTTP library is one in which TLS can be configured after the application's
+     * customizers have run.
      */
     void requireSupportedLibrary() {
         if (!is("Jdk") && !is("Reactor")) {

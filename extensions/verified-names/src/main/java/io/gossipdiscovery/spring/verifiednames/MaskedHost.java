@@ -11,11 +11,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Encodes an instance's host and the requested service as a single host name that cannot be resolved (RFC 6761, section 6.4). This carries the service name from the load balancer to the code that opens the connection, because the URL is the only thing that every HTTP client passes along.
+ * Encodes an instance's host and the requested service as a single host name that cannot be
+ * resolved (RFC 6761, section 6.4). This carries the service name from the load balancer to the
+ * code that opens the connection, because the URL is the only thing that every HTTP client passes
+ * along.
  */
 record MaskedHost(String service, String host) {
     /**
-     * The suffix of masked host names. Its random part prevents an attacker from forging such a name, for example in a link.
+     * The suffix of masked host names. Its random part prevents an attacker from forging such a
+     * name, for example in a link.
      */
     private static final String SUFFIX = "." + UUID.randomUUID() + ".needs-name-check.invalid";
 

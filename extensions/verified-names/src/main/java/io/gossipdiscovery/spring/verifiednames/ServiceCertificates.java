@@ -80,7 +80,8 @@ final class ServiceCertificates implements CallSecurity, SmartInitializingSingle
     }
 
     /**
-     * Returns whether a list of names covers a service. {@code orders} covers {@code orders--west}, but not the other way around.
+     * Returns whether a list of names covers a service. {@code orders} covers {@code orders--west},
+     * but not the other way around.
      */
     private static boolean includes(List<String> names, String service) {
         String withoutSite = ServiceName.parse(service).service();
@@ -136,7 +137,9 @@ final class ServiceCertificates implements CallSecurity, SmartInitializingSingle
     }
 
     /**
-     * Returns the TLS configuration for a service. A call to {@code orders--west} also accepts a certificate for {@code orders}. The site suffix is recognized by its syntax alone, because any member could manipulate the list of known sites.
+     * Returns the TLS configuration for a service. A call to {@code orders--west} also accepts a
+     * certificate for {@code orders}. The site suffix is recognized by its syntax alone, because
+     * any member could manipulate the list of known sites.
      */
     private ServiceTls tls(SslBundle bundle, String service) {
         String called = service.toLowerCase(Locale.ROOT);

@@ -12,7 +12,8 @@ final class UnmaskingTags {
     private UnmaskingTags() {}
 
     /**
-     * Unmasks the tags of the load balancer's meters and of the timers for active requests, which observation filters do not reach.
+     * Unmasks the tags of the load balancer's meters and of the timers for active requests, which
+     * observation filters do not reach.
      */
     static final class OfMeters implements MeterFilter {
         @Override

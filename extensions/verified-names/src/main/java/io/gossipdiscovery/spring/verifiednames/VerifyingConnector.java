@@ -22,7 +22,8 @@ import java.net.http.HttpClient;
 import java.util.function.Function;
 
 /**
- * A {@code WebClient} connector that verifies the service name in the server's certificate for load-balanced requests.
+ * A {@code WebClient} connector that verifies the service name in the server's certificate for
+ * load-balanced requests.
  *
  * @param ordinary sends the requests that are not load-balanced
  * @param source where the clients come from; null if they have no settings

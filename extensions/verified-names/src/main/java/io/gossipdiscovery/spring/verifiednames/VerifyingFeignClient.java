@@ -18,7 +18,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * A Feign client that verifies the service name in the server's certificate for load-balanced requests.
+ * A Feign client that verifies the service name in the server's certificate for load-balanced
+ * requests.
  *
  * @param ordinary sends the requests that are not load-balanced
  */
@@ -31,7 +32,8 @@ record VerifyingFeignClient(Client ordinary, Function<String, Client> byService)
             Set.of(PACKAGE + "FeignBlockingLoadBalancerClient", RETRYING_CLIENT);
 
     /**
-     * Feign's default clients, which can be replaced without losing settings because timeouts are passed with each request.
+     * Feign's default clients, which can be replaced without losing settings because timeouts are
+     * passed with each request.
      */
     private static final Set<String> DEFAULT_CLIENTS =
             Set.of("feign.Client$Default", "feign.DefaultClient");
@@ -127,7 +129,8 @@ record VerifyingFeignClient(Client ordinary, Function<String, Client> byService)
         }
 
         /**
-         * Creates the client for one service. It keeps a single socket factory, because the JDK reuses connections only among calls with the same factory.
+         * Creates the client for one service. It keeps a single socket factory, because the JDK
+         * reuses connections only among calls with the same factory.
          */
         @SuppressWarnings("deprecation") // the Feign of Spring Boot 3 lacks its successor
         private static Client newClient(ServiceTls tls) {

@@ -23,7 +23,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * A request factory that verifies the service name in the server's certificate for load-balanced requests of {@code RestTemplate}, {@code RestClient} and the WebMVC gateway.
+ * A request factory that verifies the service name in the server's certificate for load-balanced
+ * requests of {@code RestTemplate}, {@code RestClient} and the WebMVC gateway.
  *
  * @param ordinary sends the requests that are not load-balanced
  * @param source where the clients come from; null if they have no settings

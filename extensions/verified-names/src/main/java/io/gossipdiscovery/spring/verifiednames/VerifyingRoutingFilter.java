@@ -26,8 +26,9 @@ import java.util.Objects;
 import java.util.function.Function;
 
 /**
- * Verifies the service name in the server's certificate for load-balanced requests of the WebFlux gateway. It intercepts the gateway's routing filter, which still
- * sends the requests that are not load-balanced.
+ * Verifies the service name in the server's certificate for load-balanced requests of the WebFlux
+ * gateway. It intercepts the gateway's routing filter, which still sends the requests that are not
+ * load-balanced.
  *
  * @param byService returns the routing filter whose client accepts only the given service
  */

@@ -341,7 +341,8 @@ public final class NodeClient {
     }
 
     /**
-     * Creates a member from a node's answer. Flapping and the checks of dead instances are local to each node, so a read-only client has no information about them.
+     * Creates a member from a node's answer. Flapping and the checks of dead instances are local to
+     * each node, so a read-only client has no information about them.
      */
     private static Member member(Rumor.StatusRumor rumor, @Nullable NodeMetadata metadata) {
         return new Member(

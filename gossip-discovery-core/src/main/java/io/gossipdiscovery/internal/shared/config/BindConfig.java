@@ -36,7 +36,8 @@ public record BindConfig(
     /**
      * Sets the IP address that other nodes use. Default empty, which means the address that the
      * node listens on. If that is a wildcard, the node chooses the address from which it reaches
-     * its seeds. It corrects that choice until it has met a peer, and then updates the hosts of its instances accordingly.
+     * its seeds. It corrects that choice until it has met a peer, and then updates the hosts of its
+     * instances accordingly.
      */
     public BindConfig withAdvertisedAddress(String advertisedAddress) {
         return new BindConfig(address, firstPort, lastPort, advertisedAddress, advertisedPort);

@@ -75,7 +75,8 @@ public record ProbeConfig(
     }
 
     /**
-     * Validates the settings that depend on each other. This is a separate step, so that they can be set in any order.
+     * Validates the settings that depend on each other. This is a separate step, so that they can
+     * be set in any order.
      */
     void checkTogether() {
         if (timeout.multipliedBy(attempts).compareTo(interval) > 0) {

@@ -79,8 +79,8 @@ public record SuspicionConfig(
     }
 
     /**
-     * Sets the number of flaps after which a member counts as flapping. A flap is a restart without a
-     * graceful leave, or a return after a pause or after being declared dead. The count starts
+     * Sets the number of flaps after which a member counts as flapping. A flap is a restart without
+     * a graceful leave, or a return after a pause or after being declared dead. The count starts
      * again once the member has been running for a minute. Members on the same machine never count
      * as flapping. 0 to 100. 0 turns this off. Default 3.
      */
@@ -90,7 +90,8 @@ public record SuspicionConfig(
     }
 
     /**
-     * Validates the settings that depend on each other. This is a separate step, so that they can be set in any order.
+     * Validates the settings that depend on each other. This is a separate step, so that they can
+     * be set in any order.
      */
     void checkTogether() {
         SettingChecks.checkBetween(

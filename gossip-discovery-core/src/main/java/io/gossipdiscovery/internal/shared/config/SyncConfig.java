@@ -19,7 +19,8 @@ public record SyncConfig(
         Duration forgetAfter) {
 
     public SyncConfig {
-        SettingChecks.checkBetween("sync.quiet", quiet, Duration.ofMillis(10), Duration.ofMinutes(1));
+        SettingChecks.checkBetween(
+                "sync.quiet", quiet, Duration.ofMillis(10), Duration.ofMinutes(1));
         SettingChecks.checkBetween(
                 "sync.interval", interval, Duration.ofMillis(50), Duration.ofMinutes(10));
         SettingChecks.checkBetween(
@@ -60,8 +61,9 @@ public record SyncConfig(
     }
 
     /**
-     * Sets how long dead members are remembered. For a second period of this length, any node at a dead member's address is assumed to belong to this cluster. After that, only the same process is recognized. 10 s
-     * to 7 days. Default 1 h.
+     * Sets how long dead members are remembered. For a second period of this length, any node at a
+     * dead member's address is assumed to belong to this cluster. After that, only the same process
+     * is recognized. 10 s to 7 days. Default 1 h.
      */
     public SyncConfig withForgetAfter(Duration forgetAfter) {
         return new SyncConfig(quiet, interval, joinInterval, rejoinInterval, forgetAfter);

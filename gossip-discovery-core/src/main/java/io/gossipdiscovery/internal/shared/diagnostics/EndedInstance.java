@@ -25,8 +25,8 @@ public record EndedInstance(
         @Nullable FailureEvidence evidence) {
 
     /**
-     * Returns whether the instance ended without an orderly shutdown: its node died or was replaced, and the
-     * instance was not DRAINING.
+     * Returns whether the instance ended without an orderly shutdown: its node died or was
+     * replaced, and the instance was not DRAINING.
      */
     public boolean isCrash() {
         return (cause == Cause.DIED || cause == Cause.REPLACED)
@@ -47,7 +47,8 @@ public record EndedInstance(
         /** A new process took the node's address before its end was noticed, as after a crash. */
         REPLACED,
         /**
-         * The node disappeared while the observing node was paused, or the node that held the instance stopped and no other node took it over.
+         * The node disappeared while the observing node was paused, or the node that held the
+         * instance stopped and no other node took it over.
          */
         UNKNOWN
     }

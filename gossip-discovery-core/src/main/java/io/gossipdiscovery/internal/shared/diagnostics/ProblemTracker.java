@@ -63,7 +63,8 @@ public final class ProblemTracker {
         boolean isListed;
 
         /**
-         * Debounces the problem. This time increases up to the settle time while the problem is present, and decreases while it is absent.
+         * Debounces the problem. This time increases up to the settle time while the problem is
+         * present, and decreases while it is absent.
          */
         long weightNanos;
 
@@ -170,7 +171,8 @@ public final class ProblemTracker {
     }
 
     /**
-     * Returns whether a service has only last-resort instances. Names with a site suffix are excluded, because the problem reported for that site already covers them.
+     * Returns whether a service has only last-resort instances. Names with a site suffix are
+     * excluded, because the problem reported for that site already covers them.
      */
     private boolean hasOnlyLastResorts(Catalog catalog, String service) {
         List<CatalogEntry> called = router.route(catalog, service).entries();
@@ -220,7 +222,8 @@ public final class ProblemTracker {
         String summary =
                 switch (problem.kind()) {
                     case TCP_BLOCKED -> "TCP carries no data for %s.";
-                    case BRIDGE_SELF_PRESERVATION -> "The bridge %s keeps instances that may have ended.";
+                    case BRIDGE_SELF_PRESERVATION ->
+                            "The bridge %s keeps instances that may have ended.";
                     case BRIDGE_FULL -> "The bridge %s is full.";
                     case BRIDGE_OPEN -> "The bridge %s is open to everybody.";
                     default -> "The node %s has a problem.";

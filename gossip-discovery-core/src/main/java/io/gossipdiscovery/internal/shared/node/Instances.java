@@ -27,7 +27,8 @@ public final class Instances {
     public static final int MAX_HELD_BYTES = Limits.FULL_HELD_BYTES;
 
     /**
-     * The metadata key under which a bridge stores the Eureka-specific fields of a client's registration.
+     * The metadata key under which a bridge stores the Eureka-specific fields of a client's
+     * registration.
      */
     public static final String EUREKA_METADATA = "_eureka";
 

@@ -42,7 +42,8 @@ public final class MemoryNetwork implements NodeStarter {
     }
 
     /**
-     * The network as a node sees it. Application ports are not simulated, so a port check succeeds as long as the instance's node is running.
+     * The network as a node sees it. Application ports are not simulated, so a port check succeeds
+     * as long as the instance's node is running.
      */
     private final class InMemory implements Network {
         @Override

@@ -123,7 +123,8 @@ public record MonitoredInstance(
     }
 
     /**
-     * Returns the address of an instance including its path, because applications in one servlet container share a host and port.
+     * Returns the address of an instance including its path, because applications in one servlet
+     * container share a host and port.
      */
     private static String address(Instance instance) {
         String path = instance.metadata().get(PrometheusTargets.PATH);

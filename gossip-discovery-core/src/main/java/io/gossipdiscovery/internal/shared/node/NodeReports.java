@@ -2,8 +2,8 @@ package io.gossipdiscovery.internal.shared.node;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.internal.catalog.MemberCatalog;
-import io.gossipdiscovery.internal.history.SettingsReportFormat;
 import io.gossipdiscovery.internal.history.HistoryFormatter;
+import io.gossipdiscovery.internal.history.SettingsReportFormat;
 import io.gossipdiscovery.internal.metrics.Counters;
 import io.gossipdiscovery.internal.shared.diagnostics.SettingsComparison;
 import io.gossipdiscovery.model.Instance;

@@ -23,12 +23,14 @@ public final class PrometheusTargets {
     private static final String SCHEME = "management.scheme";
 
     /**
-     * The prefix of meta labels. Prometheus drops them after relabeling, so changing their values does not start a new time series.
+     * The prefix of meta labels. Prometheus drops them after relabeling, so changing their values
+     * does not start a new time series.
      */
     private static final String META = "__meta_gossip_";
 
     /**
-     * Matches characters that are illegal in a label name. A single one makes Prometheus reject the whole target list.
+     * Matches characters that are illegal in a label name. A single one makes Prometheus reject the
+     * whole target list.
      */
     private static final Pattern NOT_IN_LABEL_NAME = Pattern.compile("[^a-zA-Z0-9_]");
 

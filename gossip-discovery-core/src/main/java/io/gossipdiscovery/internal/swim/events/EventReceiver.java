@@ -47,12 +47,14 @@ final class EventReceiver {
     private final Map<NodeId, Feed> feeds = new LruMap<>(MAX_PUBLISHERS);
 
     /**
-     * For each publisher that this node still considers live, the highest final event number that other members have reported.
+     * For each publisher that this node still considers live, the highest final event number that
+     * other members have reported.
      */
     private final Map<NodeId, Long> waitingClaims = new LruMap<>(MAX_PUBLISHERS);
 
     /**
-     * For each publisher that has died or left, the highest final event number that was announced. The entry is removed if the publisher returns.
+     * For each publisher that has died or left, the highest final event number that was announced.
+     * The entry is removed if the publisher returns.
      */
     private final Map<NodeId, Long> announcedEnds = new LruMap<>(MAX_PUBLISHERS);
 
@@ -98,7 +100,9 @@ final class EventReceiver {
     }
 
     /**
-     * Handles events from a sender that is no longer live. They are not delivered, because its final event number may already have been announced. If the sender has left, the events that it reports as dropped are still reported as lost.
+     * Handles events from a sender that is no longer live. They are not delivered, because its
+     * final event number may already have been announced. If the sender has left, the events that
+     * it reports as dropped are still reported as lost.
      */
     private void handleLateEvents(NodeId from, Message.Events events) {
         MemberState member = members.get(from.address());
@@ -217,7 +221,9 @@ final class EventReceiver {
     }
 
     /**
-     * Returns the age of this process, including the time in which its machine may have slept. Overestimating the age only causes older events to be delivered, whereas underestimating it would hide lost events.
+     * Returns the age of this process, including the time in which its machine may have slept.
+     * Overestimating the age only causes older events to be delivered, whereas underestimating it
+     * would hide lost events.
      */
     private long uptimeMillis() {
         return ageMillis(0) + context.timers().sleptMillis();

@@ -137,7 +137,8 @@ public final class Publisher {
     }
 
     /**
-     * Abandons the unconfirmed events because this node is leaving, and notifies both the members that lack them and the listeners.
+     * Abandons the unconfirmed events because this node is leaving, and notifies both the members
+     * that lack them and the listeners.
      */
     public void giveUp() {
         List<NodeId> behind = unconfirmedMembers();

@@ -114,7 +114,9 @@ public final class QuestionExchange {
     }
 
     /**
-     * Ends the questions whose remaining recipients have all stopped. If this node leaves or takes a new id, all open questions end, because recipients would treat a retry under the new id as a new question.
+     * Ends the questions whose remaining recipients have all stopped. If this node leaves or takes
+     * a new id, all open questions end, because recipients would treat a retry under the new id as
+     * a new question.
      */
     void memberChanged(MemberChange change) {
         if (change.isArrivalOrDeparture()) {

@@ -21,7 +21,8 @@ final class ReceivedQuestions {
     static final long MAX_BYTES = 16L << 20;
 
     /**
-     * The number of bytes charged against the memory limit for a question, excluding its answer. This allows about 16,000 questions.
+     * The number of bytes charged against the memory limit for a question, excluding its answer.
+     * This allows about 16,000 questions.
      */
     static final int QUESTION_BYTES = 1024;
 

@@ -4,9 +4,9 @@ import io.gossipdiscovery.internal.shared.config.ProbeConfig;
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
 import io.gossipdiscovery.internal.swim.gossip.RoundTrips;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Packet;
-import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.model.NodeId;
@@ -57,7 +57,8 @@ final class IndirectProbes {
     }
 
     /**
-     * Returns the longest time that the requester of an indirect probe may wait, assuming that its timeouts are extended to the maximum.
+     * Returns the longest time that the requester of an indirect probe may wait, assuming that its
+     * timeouts are extended to the maximum.
      */
     private long longestProbeNanos() {
         ProbeConfig config = context.config().probe();

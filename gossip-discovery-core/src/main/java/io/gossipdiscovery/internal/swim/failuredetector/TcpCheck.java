@@ -56,7 +56,8 @@ final class TcpCheck {
     }
 
     /**
-     * Evaluates the previous check and starts the next one if it is due. Called once per probe interval.
+     * Evaluates the previous check and starts the next one if it is due. Called once per probe
+     * interval.
      */
     void advance() {
         if (context.now() - startedNanos < INTERVAL_NANOS) {
@@ -82,7 +83,8 @@ final class TcpCheck {
     }
 
     /**
-     * Counts a failed TCP check, unless the UDP ping was unanswered too. In that case the member is frozen or cut off, which says nothing about TCP.
+     * Counts a failed TCP check, unless the UDP ping was unanswered too. In that case the member is
+     * frozen or cut off, which says nothing about TCP.
      */
     private void countFailure(MemberState member) {
         if (member.contact().traffic(TransportKind.UDP).receivedNanos >= startedNanos
@@ -112,7 +114,8 @@ final class TcpCheck {
     }
 
     /**
-     * Handles a reply that arrived by TCP. A late reply to an earlier check also counts as a success.
+     * Handles a reply that arrived by TCP. A late reply to an earlier check also counts as a
+     * success.
      */
     void handleAck(long ackSequence) {
         if (target != null && ackSequence == sequence) {

@@ -10,11 +10,14 @@ import io.gossipdiscovery.model.NodeId;
 import java.util.Map;
 
 /**
- * Chooses the wire version for each peer: the highest that both nodes speak. The supported versions are stored by node id rather than by address, so they are never out of date after an upgrade or a rollback.
+ * Chooses the wire version for each peer: the highest that both nodes speak. The supported versions
+ * are stored by node id rather than by address, so they are never out of date after an upgrade or a
+ * rollback.
  */
 final class PeerVersions {
     /**
-     * Maximum number of senders whose wire versions are cached. For other peers, the versions are taken from their metadata.
+     * Maximum number of senders whose wire versions are cached. For other peers, the versions are
+     * taken from their metadata.
      */
     private static final int MAX_SENDERS = 256;
 
@@ -22,7 +25,8 @@ final class PeerVersions {
     private final MemberList members;
 
     /**
-     * The wire versions from the headers of recent packets. They are needed for seeds and new members whose metadata has not arrived yet.
+     * The wire versions from the headers of recent packets. They are needed for seeds and new
+     * members whose metadata has not arrived yet.
      */
     private final Map<NodeId, WireVersions> senders = new LruMap<>(MAX_SENDERS);
 
@@ -39,7 +43,8 @@ final class PeerVersions {
     }
 
     /**
-     * Returns the wire version to use for a peer, or this node's lowest version if no common one is known.
+     * Returns the wire version to use for a peer, or this node's lowest version if no common one is
+     * known.
      */
     int versionFor(NodeId peer) {
         WireVersions spoken = senders.get(peer);

@@ -133,7 +133,8 @@ public final class PropagationTracker {
     }
 
     /**
-     * Records which version of this node's metadata a member has. If its view hash equals this node's, it must have the latest version.
+     * Records which version of this node's metadata a member has. If its view hash equals this
+     * node's, it must have the latest version.
      */
     private void heldVersionReceived(NodeId member, long version, long viewHash) {
         boolean isEqualView = viewHash == members.viewHash();

@@ -1,9 +1,9 @@
 package io.gossipdiscovery.internal.swim.gossip;
 
 import io.gossipdiscovery.internal.shared.LruMap;
-import io.gossipdiscovery.internal.swim.membership.PeerObservations;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.membership.MemberState;
+import io.gossipdiscovery.internal.swim.membership.PeerObservations;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.model.NodeId;
 
@@ -29,7 +29,8 @@ public final class RoundTrips {
     private static final int MAX_PENDING = 256;
 
     /**
-     * The number of recently measured members whose round-trip times serve as an estimate for the others.
+     * The number of recently measured members whose round-trip times serve as an estimate for the
+     * others.
      */
     private static final int RECENT_MEMBERS = 8;
 
@@ -101,7 +102,8 @@ public final class RoundTrips {
     }
 
     /**
-     * Returns the reply timeout for a typical member, based on the recently measured round-trip times.
+     * Returns the reply timeout for a typical member, based on the recently measured round-trip
+     * times.
      */
     public long typicalTimeoutNanos(long minNanos) {
         long[] sorted = recent.stream().mapToLong(Sample::nanos).sorted().toArray();

@@ -106,7 +106,8 @@ final class FlapDetector {
     }
 
     /**
-     * Returns whether a member runs on this machine. Such members never count as flapping, because developers restart local applications on purpose and each stop is detected immediately.
+     * Returns whether a member runs on this machine. Such members never count as flapping, because
+     * developers restart local applications on purpose and each stop is detected immediately.
      */
     private boolean isOnThisMachine(Address address) {
         Address self = members.self().address();

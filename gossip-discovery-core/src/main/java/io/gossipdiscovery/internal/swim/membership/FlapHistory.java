@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Counts how often a member has failed and come back. If that happens too often, the member counts as flapping.
+ * Counts how often a member has failed and come back. If that happens too often, the member counts
+ * as flapping.
  *
  * @param returns number of times it came back from DEAD or from a pause, or restarted without a
  *     graceful leave

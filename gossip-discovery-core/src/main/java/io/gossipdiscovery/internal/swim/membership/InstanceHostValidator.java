@@ -86,7 +86,8 @@ public record InstanceHostValidator(Address owner, Address here) {
     }
 
     /**
-     * Validates a host name directly, because some clients accept names that {@link java.net.URI} rejects, such as those of containers.
+     * Validates a host name directly, because some clients accept names that {@link java.net.URI}
+     * rejects, such as those of containers.
      */
     private boolean allowsName(String name) {
         return CONTAINER_ID.matcher(name).matches() || allows(name.replace('_', 'x'));

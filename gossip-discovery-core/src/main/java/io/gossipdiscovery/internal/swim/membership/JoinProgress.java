@@ -42,7 +42,8 @@ public final class JoinProgress {
     private static final int MAX_CATCH_UP_PINGS = 80;
 
     /**
-     * The number of catch-up pings that are still sent after the views have matched, to find nodes that joined slightly later.
+     * The number of catch-up pings that are still sent after the views have matched, to find nodes
+     * that joined slightly later.
      */
     private static final int LAST_CATCH_UP_PINGS = 8;
 
@@ -83,7 +84,9 @@ public final class JoinProgress {
     }
 
     /**
-     * Returns whether this node has received a peer's member list. In a constantly changing cluster, the view hashes may not match for a long time, so after the first few seconds a completed sync is enough.
+     * Returns whether this node has received a peer's member list. In a constantly changing
+     * cluster, the view hashes may not match for a long time, so after the first few seconds a
+     * completed sync is enough.
      */
     public boolean hasViewOfPeer() {
         return hasMatchedAPeer || hasSynced && context.now() >= MAX_JOIN_NANOS;
@@ -94,7 +97,10 @@ public final class JoinProgress {
         hasSynced = true;
     }
 
-    /** Returns whether many members are arriving, or have just arrived. See {@link JoinBurstDetector}. */
+    /**
+     * Returns whether many members are arriving, or have just arrived. See {@link
+     * JoinBurstDetector}.
+     */
     public boolean isGrowing() {
         return growth.isGrowing();
     }

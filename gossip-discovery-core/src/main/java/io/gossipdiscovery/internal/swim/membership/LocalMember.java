@@ -1,7 +1,7 @@
 package io.gossipdiscovery.internal.swim.membership;
 
-import io.gossipdiscovery.internal.swim.message.MetadataCodec;
 import io.gossipdiscovery.internal.swim.message.DropReason;
+import io.gossipdiscovery.internal.swim.message.MetadataCodec;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
@@ -65,7 +65,8 @@ public final class LocalMember {
     private final Timer pendingTimer = new Timer();
 
     /**
-     * A rumor about this node that will be refuted once the node has synchronized its member list, or null if there is none.
+     * A rumor about this node that will be refuted once the node has synchronized its member list,
+     * or null if there is none.
      */
     private Rumor.@Nullable StatusRumor unrefuted;
 
@@ -193,7 +194,9 @@ public final class LocalMember {
     }
 
     /**
-     * Refutes a rumor that this node is SUSPECT, DEAD or LEFT, unless nobody can reach it. If this node has been {@linkplain RejoinHandler out of contact}, the refutation waits until this node has caught up.
+     * Refutes a rumor that this node is SUSPECT, DEAD or LEFT, unless nobody can reach it. If this
+     * node has been {@linkplain RejoinHandler out of contact}, the refutation waits until this node
+     * has caught up.
      */
     public void merge(Rumor.StatusRumor rumor) {
         if (rumor.about().generation() > self.id.generation()) {
@@ -245,7 +248,8 @@ public final class LocalMember {
     }
 
     /**
-     * Handles a rumor that carries only a metadata version. If it is a forged version of this node's metadata, the node publishes a newer one.
+     * Handles a rumor that carries only a metadata version. If it is a forged version of this
+     * node's metadata, the node publishes a newer one.
      */
     public void merge(Rumor.MetadataVersion rumor) {
         if (rumor.version() > self.metadataVersion() && rumor.version() <= WireFormat.MAX_COUNTER) {

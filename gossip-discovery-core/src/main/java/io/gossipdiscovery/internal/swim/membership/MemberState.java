@@ -40,9 +40,9 @@ public final class MemberState {
     Timers.@Nullable Timer forgetTimer;
 
     /**
-     * Counts how often the member recently restarted or came back from DEAD or a pause, so that
-     * an unstable member can be marked as flapping. Null if none of this happened, or if counting is turned
-     * off.
+     * Counts how often the member recently restarted or came back from DEAD or a pause, so that an
+     * unstable member can be marked as flapping. Null if none of this happened, or if counting is
+     * turned off.
      */
     @Nullable FlapHistory flapHistory;
 
@@ -70,7 +70,8 @@ public final class MemberState {
     private @Nullable MetadataLog log;
 
     /**
-     * Whether the full metadata must be fetched, because a delta could not be applied to the local copy.
+     * Whether the full metadata must be fetched, because a delta could not be applied to the local
+     * copy.
      */
     private boolean needsWholeMetadata;
 
@@ -214,7 +215,8 @@ public final class MemberState {
     }
 
     /**
-     * Applies a delta and returns the resulting metadata, or null if the delta is outdated or does not match the local copy.
+     * Applies a delta and returns the resulting metadata, or null if the delta is outdated or does
+     * not match the local copy.
      */
     Rumor.@Nullable Metadata apply(Rumor.MetadataDelta delta) {
         if (deltaBase() < Math.max(1, delta.base()) || delta.version() <= metadataVersion()) {

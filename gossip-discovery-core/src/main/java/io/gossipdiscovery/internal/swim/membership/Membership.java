@@ -216,7 +216,8 @@ public final class Membership {
     }
 
     /**
-     * Marks a suspect as unresponsive, so that callers prefer other instances. Does nothing if the suspicion has already ended.
+     * Marks a suspect as unresponsive, so that callers prefer other instances. Does nothing if the
+     * suspicion has already ended.
      */
     public void markUnresponsive(MemberState suspect, Suspicion suspicion) {
         if (suspect.suspicion == suspicion && !suspicion.isCredible) {

@@ -18,7 +18,8 @@ import java.util.TreeSet;
  */
 final class MetadataLog {
     /**
-     * Maximum number of metadata changes in the log. A node that is further behind gets the full metadata.
+     * Maximum number of metadata changes in the log. A node that is further behind gets the full
+     * metadata.
      */
     static final int MAX_STEPS = 64;
 

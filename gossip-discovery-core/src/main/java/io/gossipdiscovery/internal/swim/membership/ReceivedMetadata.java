@@ -40,7 +40,8 @@ public final class ReceivedMetadata {
     }
 
     /**
-     * Decodes and validates metadata, reusing the unchanged held instances of {@code known} instead of decoding them again.
+     * Decodes and validates metadata, reusing the unchanged held instances of {@code known} instead
+     * of decoding them again.
      */
     static @Nullable NodeMetadata read(
             Rumor.Metadata rumor,

@@ -26,7 +26,8 @@ import java.util.Set;
  */
 public final class RejoinHandler {
     /**
-     * Minimum time between two notifications about lost events. Further ones within this time are merged into a single later notification.
+     * Minimum time between two notifications about lost events. Further ones within this time are
+     * merged into a single later notification.
      */
     private static final long REPORT_INTERVAL_NANOS = 1_000_000_000L;
 
@@ -43,12 +44,14 @@ public final class RejoinHandler {
     private final Set<Address> silent = new LinkedHashSet<>();
 
     /**
-     * Whether this node removed an unresponsive member from its list while it was on the minority side of a partition.
+     * Whether this node removed an unresponsive member from its list while it was on the minority
+     * side of a partition.
      */
     private boolean hasForgottenMajority;
 
     /**
-     * Limits how long this node waits for a sync after it was out of contact. The timer is set only during that wait.
+     * Limits how long this node waits for a sync after it was out of contact. The timer is set only
+     * during that wait.
      */
     private final Timer catchUpTimeout = new Timer();
 
@@ -100,7 +103,8 @@ public final class RejoinHandler {
     }
 
     /**
-     * Returns whether the caller must start a sync because a refutation is waiting for one. The result is true only once per refutation.
+     * Returns whether the caller must start a sync because a refutation is waiting for one. The
+     * result is true only once per refutation.
      */
     public boolean takeSyncRequest() {
         boolean isNew = refutation != null && !isSyncRequested;

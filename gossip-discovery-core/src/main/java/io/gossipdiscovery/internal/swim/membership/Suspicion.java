@@ -23,8 +23,9 @@ public final class Suspicion {
     public final Timer timer = new Timer();
 
     /**
-     * Whether callers should prefer other instances to those of the suspect. A report can be wrong, so this is set only
-     * after a refused connection, or once the suspicion has lasted for one probe timeout.
+     * Whether callers should prefer other instances to those of the suspect. A report can be wrong,
+     * so this is set only after a refused connection, or once the suspicion has lasted for one
+     * probe timeout.
      */
     boolean isCredible;
 

@@ -37,7 +37,8 @@ import java.util.zip.CRC32C;
  */
 final class Codec {
     /**
-     * A placeholder argument for reading a node id or an address, since arguments are ignored when reading.
+     * A placeholder argument for reading a node id or an address, since arguments are ignored when
+     * reading.
      */
     static final NodeId ANY_NODE = new NodeId(Address.v4(1, 1), 1);
 
@@ -134,7 +135,8 @@ final class Codec {
     }
 
     /**
-     * Reads or writes a boolean as one byte. Only the lowest bit is used, and the others are reserved for later releases.
+     * Reads or writes a boolean as one byte. Only the lowest bit is used, and the others are
+     * reserved for later releases.
      */
     boolean flag(boolean value) {
         return (int8(value ? 1 : 0) & 1) != 0;
@@ -182,7 +184,8 @@ final class Codec {
     }
 
     /**
-     * Reads or writes an event number, which is limited to {@link WireFormat#MAX_COUNTER} to prevent overflow.
+     * Reads or writes an event number, which is limited to {@link WireFormat#MAX_COUNTER} to
+     * prevent overflow.
      */
     long counter(long value) {
         return varint(value, WireFormat.MAX_COUNTER);
@@ -239,8 +242,8 @@ final class Codec {
     }
 
     /**
-     * Reads or writes a string of at most {@link Limits#NAME_BYTES} bytes. It is interned, because many members use
-     * the same names.
+     * Reads or writes a string of at most {@link Limits#NAME_BYTES} bytes. It is interned, because
+     * many members use the same names.
      */
     String name(String value) {
         return text(value, Limits.NAME_BYTES).intern();
@@ -303,8 +306,8 @@ final class Codec {
     }
 
     /**
-     * Reads or writes a length-prefixed group of fields. A later release can add fields at the end of the group,
-     * because reading skips them.
+     * Reads or writes a length-prefixed group of fields. A later release can add fields at the end
+     * of the group, because reading skips them.
      */
     <T> T group(Function<Codec, T> fields) {
         if (isReading) {
@@ -319,7 +322,8 @@ final class Codec {
     }
 
     /**
-     * Reads or writes a value of one of several kinds: the number of its kind in one byte, and a {@link #group}.
+     * Reads or writes a value of one of several kinds: the number of its kind in one byte, and a
+     * {@link #group}.
      *
      * @param kinds an example of each kind. Its position is the number of the kind, from 1
      * @return null for a kind that is not in the list, such as one of a later release

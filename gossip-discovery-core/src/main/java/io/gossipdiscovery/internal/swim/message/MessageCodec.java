@@ -148,7 +148,8 @@ public final class MessageCodec {
     }
 
     /**
-     * Reads or writes a nullable duration. It is encoded as milliseconds plus 1, so that 0 can stand for null.
+     * Reads or writes a nullable duration. It is encoded as milliseconds plus 1, so that 0 can
+     * stand for null.
      */
     private static @Nullable Duration readOrWrite(Codec codec, @Nullable Duration age) {
         long value = codec.varint(age == null ? 0 : age.toMillis() + 1);

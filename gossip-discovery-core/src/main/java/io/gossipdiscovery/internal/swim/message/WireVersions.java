@@ -12,7 +12,8 @@ public record WireVersions(int lowest, int highest) {
     public static final WireVersions CURRENT = new WireVersions(1, 1);
 
     /**
-     * A special version number which says that two nodes have no version in common. A packet with this number is a <em>version notice</em>: only its header is read, and it is never answered.
+     * A special version number which says that two nodes have no version in common. A packet with
+     * this number is a <em>version notice</em>: only its header is read, and it is never answered.
      */
     public static final int NONE = 0;
 

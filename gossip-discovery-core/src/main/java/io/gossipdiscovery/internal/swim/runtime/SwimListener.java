@@ -1,7 +1,7 @@
 package io.gossipdiscovery.internal.swim.runtime;
 
-import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.DropReason;
+import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.WireVersions;
 import io.gossipdiscovery.messaging.EventsLost;
@@ -16,8 +16,9 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * Receives notifications about protocol events. All methods are optional. They run on the event loop, so they
- * must return quickly. They must not call back into the protocol or run code of the application.
+ * Receives notifications about protocol events. All methods are optional. They run on the event
+ * loop, so they must return quickly. They must not call back into the protocol or run code of the
+ * application.
  */
 public interface SwimListener {
     /**

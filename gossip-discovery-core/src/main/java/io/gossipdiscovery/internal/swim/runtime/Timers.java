@@ -23,7 +23,8 @@ public final class Timers {
     private static final int BUSY_FACTOR = 10;
 
     /**
-     * If the wall clock jumps ahead of the monotonic clock by more than this, the machine is assumed to have been asleep.
+     * If the wall clock jumps ahead of the monotonic clock by more than this, the machine is
+     * assumed to have been asleep.
      */
     private static final long MIN_SLEEP_MILLIS = 10;
 

@@ -33,7 +33,8 @@ record DifferingBucket(int bucket, List<MemberState> members, boolean isWholeBuc
             int known = countKnown(own, request.bucketHashes().get(i), request.salt());
             if (known < own.size()) {
                 differences.add(
-                        new DifferingBucket(i, own.subList(Math.max(0, known), own.size()), known < 0));
+                        new DifferingBucket(
+                                i, own.subList(Math.max(0, known), own.size()), known < 0));
             }
         }
         return differences;

@@ -52,7 +52,8 @@ public final class Joiner {
     private boolean areSeedsKnown;
 
     /**
-     * Whether this node has no seeds other than itself. This is false while a seed's name does not resolve, because that seed may still appear.
+     * Whether this node has no seeds other than itself. This is false while a seed's name does not
+     * resolve, because that seed may still appear.
      */
     private boolean hasNoOtherSeeds;
 

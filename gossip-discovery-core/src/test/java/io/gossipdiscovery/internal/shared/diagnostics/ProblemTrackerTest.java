@@ -288,7 +288,9 @@ class ProblemTrackerTest {
 
         link(State.DISCONNECTED, "");
         pass(1);
-        assertThat(problems).extracting(Problem::summary).containsExactly("Site us is disconnected.");
+        assertThat(problems)
+                .extracting(Problem::summary)
+                .containsExactly("Site us is disconnected.");
 
         link(State.EXPORT_ONLY, "");
         pass(10);

@@ -8,7 +8,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class InstanceHostValidatorTest {
-    private final InstanceHostValidator rule = InstanceHostValidator.at(Address.parse("10.0.0.1:7946"));
+    private final InstanceHostValidator rule =
+            InstanceHostValidator.at(Address.parse("10.0.0.1:7946"));
 
     @ParameterizedTest
     @ValueSource(

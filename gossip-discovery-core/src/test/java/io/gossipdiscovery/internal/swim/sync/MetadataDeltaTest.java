@@ -6,10 +6,10 @@ import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.swim.TestNode;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.MetadataCodec;
 import io.gossipdiscovery.internal.swim.message.MetadataCodec.Parts;
-import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.Holding;

@@ -59,7 +59,8 @@ public enum CallStatus {
     }
 
     /**
-     * Combines this state with what this application's own calls have shown, and returns the more severe one.
+     * Combines this state with what this application's own calls have shown, and returns the more
+     * severe one.
      */
     CallStatus with(boolean isEjected, boolean isOutlier) {
         if (isEjected && this != DOWN && !isOfNode()) {

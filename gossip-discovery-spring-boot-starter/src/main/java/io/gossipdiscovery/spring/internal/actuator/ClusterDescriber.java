@@ -121,7 +121,8 @@ final class ClusterDescriber {
     }
 
     /**
-     * Returns whether calls to the service go to another registry, whose instances the load balancer prefers to those of another site.
+     * Returns whether calls to the service go to another registry, whose instances the load
+     * balancer prefers to those of another site.
      */
     private boolean isInOtherRegistry(String service) {
         Tries tried = tries.get(service);
@@ -426,7 +427,8 @@ final class ClusterDescriber {
     }
 
     /**
-     * The routing decision for one instance. The reason is null if it gets calls, and the ejection is null unless it is ejected.
+     * The routing decision for one instance. The reason is null if it gets calls, and the ejection
+     * is null unless it is ejected.
      */
     private record Answer(@Nullable Reason reason, @Nullable Ejection ejection) {}
 

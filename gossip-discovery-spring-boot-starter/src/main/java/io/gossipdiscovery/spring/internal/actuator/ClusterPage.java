@@ -42,7 +42,9 @@ final class ClusterPage {
     }
 
     private static String content(String file) {
-        return file.equals(MAIN_MODULE) ? JavaScriptBundler.link(file, ClusterPage::read) : read(file);
+        return file.equals(MAIN_MODULE)
+                ? JavaScriptBundler.link(file, ClusterPage::read)
+                : read(file);
     }
 
     static String read(String file) {

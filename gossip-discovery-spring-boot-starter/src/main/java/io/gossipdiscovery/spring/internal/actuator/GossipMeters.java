@@ -237,7 +237,8 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
     }
 
     /**
-     * Counts the callable instances of a service. Instances of other sites count only if the name has a site suffix, so that a failover does not hide a local outage.
+     * Counts the callable instances of a service. Instances of other sites count only if the name
+     * has a site suffix, so that a failover does not hide a local outage.
      */
     private static long countCallable(String service, DiscoveryClient client) {
         boolean namesSite = ServiceName.parse(service).site().isPresent();

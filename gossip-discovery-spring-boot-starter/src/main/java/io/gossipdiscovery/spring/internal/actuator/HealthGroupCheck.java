@@ -30,7 +30,9 @@ public final class HealthGroupCheck extends StatusCheck {
     private static final String DEFAULT_GROUP = "readiness";
 
     /**
-     * The name of the health component for Spring Boot's readiness state. The check skips it, because that state changes only after callers know the instance, and the registration tracks it separately.
+     * The name of the health component for Spring Boot's readiness state. The check skips it,
+     * because that state changes only after callers know the instance, and the registration tracks
+     * it separately.
      */
     private static final String READINESS_STATE = "readinessState";
 

@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 /**
  * Joins ES modules into one script, in which each module keeps its own scope.
  *
- * <p>A browser imports modules only from URLs. The cluster page cannot refer to any other URL, because it
- * does not know the path at which a gateway shows it.
+ * <p>A browser imports modules only from URLs. The cluster page cannot refer to any other URL,
+ * because it does not know the path at which a gateway shows it.
  *
  * <p>Modules may use {@code import { a, b } from './file.js';}, {@code export function} and {@code
  * export const}, and must not form a cycle. Then the script behaves as the modules do.
@@ -68,7 +68,9 @@ final class JavaScriptBundler {
         Matcher other = ANY_IMPORT_OR_EXPORT.matcher(code);
         if (other.find()) {
             throw new IllegalStateException(
-                    module + " has a form that JavaScriptBundler does not support: " + other.group());
+                    module
+                            + " has a form that JavaScriptBundler does not support: "
+                            + other.group());
         }
         script.append(
                 "modules['%s'] = (() => {\n%s\nreturn { %s };\n})();\n"

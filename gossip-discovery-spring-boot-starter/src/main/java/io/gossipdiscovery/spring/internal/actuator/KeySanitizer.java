@@ -27,7 +27,8 @@ public final class KeySanitizer implements SanitizingFunction {
     private static final Pattern KEY = Pattern.compile("[A-Za-z0-9+/]{43}");
 
     /**
-     * Matches the name of the key property. This hides a key that is overridden by another property source, and whose value is therefore not known here.
+     * Matches the name of the key property. This hides a key that is overridden by another property
+     * source, and whose value is therefore not known here.
      */
     private static final Pattern NAME =
             Pattern.compile("gossip[._]discovery[._]security[._]key", Pattern.CASE_INSENSITIVE);
@@ -35,7 +36,8 @@ public final class KeySanitizer implements SanitizingFunction {
     private final Environment environment;
 
     /**
-     * The keys to hide. Earlier keys are retained, because the node keeps using them after the environment changes.
+     * The keys to hide. Earlier keys are retained, because the node keeps using them after the
+     * environment changes.
      */
     private final Set<String> keys = ConcurrentHashMap.newKeySet();
 

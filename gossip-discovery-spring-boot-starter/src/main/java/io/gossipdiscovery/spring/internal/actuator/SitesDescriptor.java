@@ -161,7 +161,8 @@ public record SitesDescriptor(
      * @param text such as "2 of 6 here, 67 % of calls go to west"
      * @param here number of instances of this site that get calls
      * @param shares the part of the calls that each other site gets, up to 1
-     * @param lastResort whether even these instances are only a last resort, for example in a disconnected site
+     * @param lastResort whether even these instances are only a last resort, for example in a
+     *     disconnected site
      */
     public record FailoverDescriptor(
             String text, int here, int needed, Map<String, Double> shares, boolean lastResort) {

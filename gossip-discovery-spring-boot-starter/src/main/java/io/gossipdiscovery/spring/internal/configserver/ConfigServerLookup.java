@@ -30,14 +30,16 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Finds Config Server instances for the Spring Cloud Config client. While the application starts, it reads the
- * catalog of a seed without joining. Later, it asks the application's discovery client.
+ * Finds Config Server instances for the Spring Cloud Config client. While the application starts,
+ * it reads the catalog of a seed without joining. Later, it asks the application's discovery
+ * client.
  */
 public final class ConfigServerLookup
         implements ConfigServerInstanceProvider.Function,
                 ApplicationListener<ContextRefreshedEvent> {
     /**
-     * The nodes of running applications. A refresh creates a new bootstrap context that has no other access to its application's node, and the seeds may be gone by then.
+     * The nodes of running applications. A refresh creates a new bootstrap context that has no
+     * other access to its application's node, and the seeds may be gone by then.
      */
     private static final Set<GossipNode> NODES =
             Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
@@ -132,11 +134,13 @@ public final class ConfigServerLookup
                 return node.awaitCatalog(service);
             }
         }
-        return askSeeds(new NodeClient(config), InitialViewWaiter.limit(properties.join().waitingTime()));
+        return askSeeds(
+                new NodeClient(config), InitialViewWaiter.limit(properties.join().waitingTime()));
     }
 
     /**
-     * Queries the seeds until one answers. The time limit applies to all lookups together rather than to each one.
+     * Queries the seeds until one answers. The time limit applies to all lookups together rather
+     * than to each one.
      */
     private Catalog askSeeds(NodeClient reader, Duration limit) throws IOException {
         while (true) {

@@ -17,7 +17,8 @@ public final class ApplicationRouting {
     private final GossipDiscoveryClient client;
 
     /**
-     * The callers by service name. There is one for each child context that Spring Cloud LoadBalancer has created.
+     * The callers by service name. There is one for each child context that Spring Cloud
+     * LoadBalancer has created.
      */
     private final Map<String, ServiceCaller> callers =
             new ConcurrentSkipListMap<>(String.CASE_INSENSITIVE_ORDER);

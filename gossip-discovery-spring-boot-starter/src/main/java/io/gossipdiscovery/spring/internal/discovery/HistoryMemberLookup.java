@@ -19,7 +19,8 @@ public final class HistoryMemberLookup {
     }
 
     /**
-     * Returns the member to name in the history. A held instance is shown under its own name, so that its failures are not attributed to the node that holds it.
+     * Returns the member to name in the history. A held instance is shown under its own name, so
+     * that its failures are not attributed to the node that holds it.
      */
     public static Optional<Member> of(GossipDiscovery node, CatalogEntry entry) {
         if (entry.isHeld()) {

@@ -22,8 +22,8 @@ import org.springframework.util.ClassUtils;
 import java.util.List;
 
 /**
- * Detects libraries that require one of our optional modules, and reports if that module is missing. It runs before
- * the application registers anywhere, even with lazy initialization.
+ * Detects libraries that require one of our optional modules, and reports if that module is
+ * missing. It runs before the application registers anywhere, even with lazy initialization.
  */
 public final class MissingModuleCheck implements SmartInitializingSingleton {
 
@@ -77,7 +77,9 @@ public final class MissingModuleCheck implements SmartInitializingSingleton {
     }
 
     /**
-     * Fails the startup if the composite discovery client contains another registry's client. Spring's simple client is allowed, because it only has fixed addresses. A client written by the application causes only a warning, because it often serves just a few external services.
+     * Fails the startup if the composite discovery client contains another registry's client.
+     * Spring's simple client is allowed, because it only has fixed addresses. A client written by
+     * the application causes only a warning, because it often serves just a few external services.
      */
     private void refuseOthers(List<?> members, Class<?> gossip, Class<?> simple) {
         List<String> others =

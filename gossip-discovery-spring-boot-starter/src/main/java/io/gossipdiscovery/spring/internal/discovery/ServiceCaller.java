@@ -46,7 +46,8 @@ public final class ServiceCaller {
     private final Caller<ServiceInstance> caller;
 
     /**
-     * The input from which the current candidates were built: a route, another client's list, or merged candidates. It is kept to detect changes.
+     * The input from which the current candidates were built: a route, another client's list, or
+     * merged candidates. It is kept to detect changes.
      */
     private volatile @Nullable Object source;
 
@@ -123,7 +124,8 @@ public final class ServiceCaller {
     }
 
     /**
-     * Updates the caller with the instances from the catalog. Returns false if none of them can be called.
+     * Updates the caller with the instances from the catalog. Returns false if none of them can be
+     * called.
      */
     public boolean useGossip(Catalog catalog) {
         Route route = router.route(catalog, service);
@@ -144,7 +146,8 @@ public final class ServiceCaller {
     }
 
     /**
-     * Updates the caller with the instances of another discovery client, such as fixed addresses from the settings. Failover to other sites still applies.
+     * Updates the caller with the instances of another discovery client, such as fixed addresses
+     * from the settings. Failover to other sites still applies.
      */
     public synchronized void useOther(List<ServiceInstance> listed, Catalog catalog) {
         OtherList latest = new OtherList(listed, router.route(catalog, service));

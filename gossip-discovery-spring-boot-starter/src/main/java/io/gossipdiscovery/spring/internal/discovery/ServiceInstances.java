@@ -53,7 +53,8 @@ public final class ServiceInstances {
     /**
      * Returns the instances to call. The list is the same object for the same route.
      *
-     * @param name the name that was looked up, such as {@code orders--east}, which may differ from the service name of the instances
+     * @param name the name that was looked up, such as {@code orders--east}, which may differ from
+     *     the service name of the instances
      */
     public List<ServiceInstance> of(String name, Route route) {
         List<Instance> instances = route.instances();

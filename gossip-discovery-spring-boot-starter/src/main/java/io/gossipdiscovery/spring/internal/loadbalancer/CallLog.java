@@ -43,7 +43,8 @@ public final class CallLog {
     private final AtomicLong probedNanos = new AtomicLong(System.nanoTime() - PROBE_INTERVAL_NANOS);
 
     /**
-     * The node with which the caller is registered for problem reporting. Restarting the context creates a new node.
+     * The node with which the caller is registered for problem reporting. Restarting the context
+     * creates a new node.
      */
     private final AtomicReference<@Nullable GossipDiscovery> watchedBy = new AtomicReference<>();
 
@@ -102,7 +103,11 @@ public final class CallLog {
                                                                 event.text())));
             }
             case OUTLIER_CLEARED ->
-                    line.log("{} at {} is no longer an outlier: {}", name, event.target(), event.text());
+                    line.log(
+                            "{} at {} is no longer an outlier: {}",
+                            name,
+                            event.target(),
+                            event.text());
             case FAILOVER_STARTED ->
                     log.warn("Calls to {} leave this site: {}", service, event.text());
             case FAILOVER_ENDED -> log.info("Calls to {} no longer leave this site", service);
@@ -146,7 +151,8 @@ public final class CallLog {
     }
 
     /**
-     * Probes the node of an instance after a call timed out, to find out whether its process is frozen.
+     * Probes the node of an instance after a call timed out, to find out whether its process is
+     * frozen.
      */
     void timedOut(Target target, long nowNanos) {
         long last = probedNanos.get();

@@ -26,7 +26,9 @@ import java.net.URI;
 import java.util.Objects;
 
 /**
- * Tells the {@link Caller} of one service when each call starts and how it ends, and runs the connection checks that the caller requests. Runs on the threads that make the calls, and never blocks them.
+ * Tells the {@link Caller} of one service when each call starts and how it ends, and runs the
+ * connection checks that the caller requests. Runs on the threads that make the calls, and never
+ * blocks them.
  */
 public final class CallReporter implements LoadBalancerLifecycle<Object, Object, ServiceInstance> {
     private static final boolean HAS_WEB_MVC =
@@ -116,7 +118,8 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
     }
 
     /**
-     * Records an attempt that received a response. The type of the response object depends on the HTTP client.
+     * Records an attempt that received a response. The type of the response object depends on the
+     * HTTP client.
      */
     void answered(@Nullable Request<?> request, @Nullable Object response) {
         if (response instanceof ClientHttpResponse) {
@@ -199,7 +202,8 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
     }
 
     /**
-     * Returns whether the call itself used TLS. If it did not, a TLS failure must come from the target of a redirect.
+     * Returns whether the call itself used TLS. If it did not, a TLS failure must come from the
+     * target of a redirect.
      */
     private static boolean usesTls(ServiceInstance called, Request<Object> request) {
         RequestData data = GatewayAttempts.dataOf(request);

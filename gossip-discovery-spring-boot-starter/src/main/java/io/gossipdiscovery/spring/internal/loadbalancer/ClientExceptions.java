@@ -83,7 +83,8 @@ final class ClientExceptions {
     private ClientExceptions() {}
 
     /**
-     * Classifies an exception that is not a connection failure. If it is unrelated to I/O, as with a full bulkhead, the instance is not at fault.
+     * Classifies an exception that is not a connection failure. If it is unrelated to I/O, as with
+     * a full bulkhead, the instance is not at fault.
      */
     static Outcome outcomeOf(Throwable exception) {
         List<Throwable> causes = causes(exception);
@@ -173,7 +174,8 @@ final class ClientExceptions {
     }
 
     /**
-     * Returns whether the exception arose while reading the incoming request. A gateway streams that body during the call, so a malformed upload must not count against the instance.
+     * Returns whether the exception arose while reading the incoming request. A gateway streams
+     * that body during the call, so a malformed upload must not count against the instance.
      */
     private static boolean isFromReadingTheRequest(Throwable cause) {
         return Arrays.stream(cause.getStackTrace())
@@ -187,7 +189,8 @@ final class ClientExceptions {
     }
 
     /**
-     * Returns whether the connection was refused or had no route. For an unreachable network, the JDK throws a plain {@link SocketException}.
+     * Returns whether the connection was refused or had no route. For an unreachable network, the
+     * JDK throws a plain {@link SocketException}.
      */
     private static boolean isRefused(Throwable cause) {
         return cause instanceof ConnectException
@@ -206,7 +209,8 @@ final class ClientExceptions {
     }
 
     /**
-     * Returns whether the client gave up waiting. Each library has its own timeout exception, and a time limiter interrupts the thread instead.
+     * Returns whether the client gave up waiting. Each library has its own timeout exception, and a
+     * time limiter interrupts the thread instead.
      */
     private static boolean hasStoppedWaiting(Throwable cause) {
         return name(cause).contains("Timeout")
@@ -216,7 +220,8 @@ final class ClientExceptions {
     }
 
     /**
-     * Returns whether an established connection broke. The JDK's channels have no specific exception type for a reset or a broken pipe.
+     * Returns whether an established connection broke. The JDK's channels have no specific
+     * exception type for a reset or a broken pipe.
      */
     private static boolean isBroken(Throwable root) {
         boolean isClosedByThisApplication = root instanceof AsynchronousCloseException;

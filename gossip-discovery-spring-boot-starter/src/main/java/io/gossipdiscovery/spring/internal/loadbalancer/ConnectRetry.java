@@ -25,7 +25,8 @@ public final class ConnectRetry {
     private static final Set<String> SAFE_METHODS = Set.of("GET", "HEAD", "OPTIONS");
 
     /**
-     * The address at which the first attempt failed. It is set only while this thread runs the retry.
+     * The address at which the first attempt failed. It is set only while this thread runs the
+     * retry.
      */
     private static final ThreadLocal<Target> FAILED = new ThreadLocal<>();
 
@@ -78,7 +79,8 @@ public final class ConnectRetry {
     }
 
     /**
-     * Sends a request of a reactive client, and retries it once if it could not connect and may be repeated.
+     * Sends a request of a reactive client, and retries it once if it could not connect and may be
+     * repeated.
      *
      * @param attempt makes an attempt that avoids the given instances
      */

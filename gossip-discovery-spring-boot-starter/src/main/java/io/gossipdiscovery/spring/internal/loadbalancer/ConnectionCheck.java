@@ -83,7 +83,9 @@ public final class ConnectionCheck {
     }
 
     /**
-     * Tries to connect to the instance. No failure is reported if this machine has run out of sockets or ports, or if calls go through a proxy, because the result would say nothing about the instance.
+     * Tries to connect to the instance. No failure is reported if this machine has run out of
+     * sockets or ports, or if calls go through a proxy, because the result would say nothing about
+     * the instance.
      */
     private Optional<ConnectionFailure> check(
             String service, Target address, ConnectionFailure seen) {
@@ -114,7 +116,8 @@ public final class ConnectionCheck {
     }
 
     /**
-     * Returns whether a TLS handshake with the instance succeeds. Without verified service names, the clients' trust store is unknown, so this tries each SSL bundle and the JVM's default.
+     * Returns whether a TLS handshake with the instance succeeds. Without verified service names,
+     * the clients' trust store is unknown, so this tries each SSL bundle and the JVM's default.
      */
     private boolean anyHandshakeSucceeds(String service, Target address) {
         if (security != null && security.appliesTo(service)) {

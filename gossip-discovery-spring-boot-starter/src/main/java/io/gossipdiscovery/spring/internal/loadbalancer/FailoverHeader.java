@@ -62,7 +62,8 @@ public final class FailoverHeader {
     }
 
     /**
-     * Returns whether this thread is serving a request for the service that has failed over from another site.
+     * Returns whether this thread is serving a request for the service that has failed over from
+     * another site.
      */
     static boolean hasArrived(String service) {
         return HAS_SERVLETS && service.equalsIgnoreCase(Servlets.header());

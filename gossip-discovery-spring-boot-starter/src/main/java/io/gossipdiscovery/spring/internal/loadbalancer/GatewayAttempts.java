@@ -29,7 +29,8 @@ final class GatewayAttempts {
     private static final String ATTRIBUTE = GatewayAttempts.class.getName();
 
     /**
-     * The request attributes in which the WebFlux and WebMVC gateways store the instance's URL. They are spelled out, because the gateway classes may be missing.
+     * The request attributes in which the WebFlux and WebMVC gateways store the instance's URL.
+     * They are spelled out, because the gateway classes may be missing.
      */
     private static final List<String> URL_ATTRIBUTES =
             List.of(

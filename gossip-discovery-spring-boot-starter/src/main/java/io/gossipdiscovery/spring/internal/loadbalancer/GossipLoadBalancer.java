@@ -36,17 +36,20 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
     private final CallReporter reporter;
 
     /**
-     * The application's chain of suppliers, without the outer ones whose function the {@link Caller} already provides.
+     * The application's chain of suppliers, without the outer ones whose function the {@link
+     * Caller} already provides.
      */
     private final ServiceInstanceListSupplier rules;
 
     /**
-     * A shortcut that updates the caller without running the suppliers. It is null until a lookup has shown that they apply no rules and use only our discovery client.
+     * A shortcut that updates the caller without running the suppliers. It is null until a lookup
+     * has shown that they apply no rules and use only our discovery client.
      */
     private volatile @Nullable Mono<Void> updateWithoutRules;
 
     /**
-     * The input for one load balancing decision: the request, the instances already tried, and whether the call must stay in this site.
+     * The input for one load balancing decision: the request, the instances already tried, and
+     * whether the call must stay in this site.
      */
     private record Question(Request<?> request, List<Target> tried, boolean staysInSite) {}
 
@@ -128,7 +131,8 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
     }
 
     /**
-     * Applies the application's suppliers to increasingly wide lists of instances, until they select one that can take the call.
+     * Applies the application's suppliers to increasingly wide lists of instances, until they
+     * select one that can take the call.
      */
     private Mono<List<ServiceInstance>> applyRules(Question question) {
         return applyRules(question, Offer.PREFERRED)
@@ -150,7 +154,8 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
     }
 
     /**
-     * Applies the suppliers to the next offer only if it adds instances. Suppliers may be stateful, so they are not run twice on the same list.
+     * Applies the suppliers to the next offer only if it adds instances. Suppliers may be stateful,
+     * so they are not run twice on the same list.
      */
     private Mono<List<ServiceInstance>> ifWider(Question question, Offer offer, Offer previous) {
         return lookup.offer(offer, question.staysInSite).size()

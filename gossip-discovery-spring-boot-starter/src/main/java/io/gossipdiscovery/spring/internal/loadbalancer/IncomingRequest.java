@@ -30,7 +30,8 @@ public final class IncomingRequest {
     }
 
     /**
-     * Determines why a call was cancelled: either a time limiter fired, or the client of the incoming request disconnected.
+     * Determines why a call was cancelled: either a time limiter fired, or the client of the
+     * incoming request disconnected.
      */
     static Outcome outcomeOfCancellation(ContextView context) {
         IncomingRequest request = context.getOrDefault(IncomingRequest.class, null);
@@ -38,7 +39,8 @@ public final class IncomingRequest {
     }
 
     /**
-     * Tracks each incoming request. This filter runs first, so that the only cancellations it sees are those by the server.
+     * Tracks each incoming request. This filter runs first, so that the only cancellations it sees
+     * are those by the server.
      */
     public static final class Filter implements WebFilter, Ordered {
         @Override

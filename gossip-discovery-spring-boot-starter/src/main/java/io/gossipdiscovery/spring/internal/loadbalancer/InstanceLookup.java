@@ -44,12 +44,14 @@ public final class InstanceLookup {
     private final Duration cacheTime;
 
     /**
-     * The query that this thread is running. It cannot be passed as a parameter, because the call goes through Spring's suppliers and the discovery client API.
+     * The query that this thread is running. It cannot be passed as a parameter, because the call
+     * goes through Spring's suppliers and the discovery client API.
      */
     private final ThreadLocal<Query> current = new ThreadLocal<>();
 
     /**
-     * The running queries that ask for more than the preferred instances. They are consulted if a supplier switches threads and so loses {@link #current}.
+     * The running queries that ask for more than the preferred instances. They are consulted if a
+     * supplier switches threads and so loses {@link #current}.
      */
     private final Set<Query> widerQueries = ConcurrentHashMap.newKeySet();
 
@@ -59,7 +61,8 @@ public final class InstanceLookup {
         final boolean staysInSite;
 
         /**
-         * A constant-time way to update the caller, which runs on subscription. It is set only if gossip and fixed addresses are the only sources of instances.
+         * A constant-time way to update the caller, which runs on subscription. It is set only if
+         * gossip and fixed addresses are the only sources of instances.
          */
         volatile @Nullable Mono<Void> quickUpdate;
 
@@ -89,7 +92,9 @@ public final class InstanceLookup {
     }
 
     /**
-     * Runs a supplier for a query and returns the first list that it emits. If the supplier calls our discovery client on another thread, the query cannot be identified, so it gets the widest offer that any running query asks for.
+     * Runs a supplier for a query and returns the first list that it emits. If the supplier calls
+     * our discovery client on another thread, the query cannot be identified, so it gets the widest
+     * offer that any running query asks for.
      */
     Mono<List<ServiceInstance>> ask(Supplier<Flux<List<ServiceInstance>>> supplier, Query query) {
         return new Mono<>() {
@@ -252,7 +257,8 @@ public final class InstanceLookup {
     }
 
     /**
-     * Returns a faster update that reads the catalog directly if the client's answer can only come from gossip. A reactive client emits instances one by one, which is slow for large services.
+     * Returns a faster update that reads the catalog directly if the client's answer can only come
+     * from gossip. A reactive client emits instances one by one, which is slow for large services.
      */
     private @Nullable Mono<Void> quickUpdate(ReactiveDiscoveryClient client, Mono<Void> update) {
         if (client.getClass() != ReactiveCompositeDiscoveryClient.class) {
@@ -283,7 +289,8 @@ public final class InstanceLookup {
     }
 
     /**
-     * Returns whether a composite client contains only the gossip client and the one for fixed addresses. Exact classes are compared, because a subclass or a proxy may behave differently.
+     * Returns whether a composite client contains only the gossip client and the one for fixed
+     * addresses. Exact classes are compared, because a subclass or a proxy may behave differently.
      */
     private static boolean hasOnly(List<?> members, Class<?> gossip, Class<?> fixed) {
         return members.stream().anyMatch(it -> it.getClass() == gossip)

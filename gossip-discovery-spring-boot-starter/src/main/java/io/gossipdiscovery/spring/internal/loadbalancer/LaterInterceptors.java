@@ -4,13 +4,16 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerRequest;
 
 /**
- * Ensures that a retry runs the interceptors that follow the load balancer. Spring Framework 7 does this by itself. Spring Framework 6 does not, so the starter for Spring Boot 3 has its own version of this class.
+ * Ensures that a retry runs the interceptors that follow the load balancer. Spring Framework 7 does
+ * this by itself. Spring Framework 6 does not, so the starter for Spring Boot 3 has its own version
+ * of this class.
  */
 final class LaterInterceptors {
     private LaterInterceptors() {}
 
     /**
-     * Returns an action that resets the interceptor chain for a retry, or null if that is not possible.
+     * Returns an action that resets the interceptor chain for a retry, or null if that is not
+     * possible.
      */
     static @Nullable Runnable mark(LoadBalancerRequest<?> call) {
         return () -> {};

@@ -72,7 +72,8 @@ public final class MissingRouteFilter implements WebFilter {
     }
 
     /**
-     * Returns the service with this name if it exists or has existed. Other names are ignored, because any client can choose the request path.
+     * Returns the service with this name if it exists or has existed. Other names are ignored,
+     * because any client can choose the request path.
      */
     private Optional<String> knownService(String name) {
         Stream<String> ended =

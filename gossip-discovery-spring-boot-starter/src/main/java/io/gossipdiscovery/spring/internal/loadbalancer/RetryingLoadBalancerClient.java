@@ -13,7 +13,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Adds {@link ConnectRetry} to {@code RestTemplate} and {@code RestClient}. It does not apply if Spring Cloud's own retry is used, which chooses its instances itself.
+ * Adds {@link ConnectRetry} to {@code RestTemplate} and {@code RestClient}. It does not apply if
+ * Spring Cloud's own retry is used, which chooses its instances itself.
  *
  * <p>The class is not final, because the module for verified names wraps it in a proxy.
  */

@@ -72,7 +72,8 @@ public final class RetryingMvcGateway implements ProxyExchange {
     }
 
     /**
-     * Returns whether the request may have a body. Such a request cannot be retried, because the first attempt may have consumed part of the stream.
+     * Returns whether the request may have a body. Such a request cannot be retried, because the
+     * first attempt may have consumed part of the stream.
      */
     private static boolean mayHaveBody(HttpServletRequest request) {
         try {

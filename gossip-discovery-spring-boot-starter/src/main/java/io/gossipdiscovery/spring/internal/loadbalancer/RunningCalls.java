@@ -12,7 +12,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Maps each load balancer request to its running call. Requests are referenced weakly, because some clients never report the end of a call. Thread-safe.
+ * Maps each load balancer request to its running call. Requests are referenced weakly, because some
+ * clients never report the end of a call. Thread-safe.
  */
 final class RunningCalls {
     private final Map<Key, Call<ServiceInstance>> calls = new ConcurrentHashMap<>();
@@ -30,7 +31,8 @@ final class RunningCalls {
     }
 
     /**
-     * A weak map key that compares by identity, because distinct requests with the same content are equal.
+     * A weak map key that compares by identity, because distinct requests with the same content are
+     * equal.
      */
     private static final class Key extends WeakReference<Object> {
         private final int hash;

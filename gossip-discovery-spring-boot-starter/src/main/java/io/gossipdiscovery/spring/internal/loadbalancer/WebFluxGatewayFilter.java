@@ -59,7 +59,8 @@ public final class WebFluxGatewayFilter implements GlobalFilter, HttpHeadersFilt
     }
 
     /**
-     * Tracks whether the request body is still being uploaded. If a call times out during the upload, the gateway's client may be at fault rather than the instance.
+     * Tracks whether the request body is still being uploaded. If a call times out during the
+     * upload, the gateway's client may be at fault rather than the instance.
      */
     private static final class Upload extends ServerHttpRequestDecorator {
         volatile boolean isRunning;

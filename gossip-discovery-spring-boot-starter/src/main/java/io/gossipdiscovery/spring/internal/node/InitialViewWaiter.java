@@ -101,7 +101,9 @@ public final class InitialViewWaiter {
     }
 
     /**
-     * Returns whether a lookup would be empty while a seed has not been reached yet. The member list may then come from another node that has just started. On loopback, missing default seeds are normal.
+     * Returns whether a lookup would be empty while a seed has not been reached yet. The member
+     * list may then come from another node that has just started. On loopback, missing default
+     * seeds are normal.
      */
     private boolean isInDoubt(@Nullable String service) {
         return node.isRunning()
@@ -111,7 +113,8 @@ public final class InitialViewWaiter {
     }
 
     /**
-     * Returns whether the catalog has an UP instance other than this node's own. Only such an instance shows that this node has found the running cluster.
+     * Returns whether the catalog has an UP instance other than this node's own. Only such an
+     * instance shows that this node has found the running cluster.
      */
     private boolean knowsOtherInstance(@Nullable String service) {
         Catalog catalog = node.catalog();
@@ -140,7 +143,9 @@ public final class InitialViewWaiter {
 
     private void warn(@Nullable String service) {
         String what =
-                service == null ? "all services" : "the service '" + TextSanitizer.of(service) + "'";
+                service == null
+                        ? "all services"
+                        : "the service '" + TextSanitizer.of(service) + "'";
         if (node.isRunning() && warned.size() < MAX_WARNINGS && warned.add(what)) {
             log.warn(
                     "A lookup of {} was answered before this node had learned the cluster from another node, so instances may be missing. {}",

@@ -26,7 +26,8 @@ final class JoinGate {
      */
     interface Facts {
         /**
-         * Returns whether the node has received a peer's member list, or has no seed other than itself.
+         * Returns whether the node has received a peer's member list, or has no seed other than
+         * itself.
          */
         boolean hasView();
 
@@ -36,7 +37,8 @@ final class JoinGate {
         boolean areSeedsUnknown();
 
         /**
-         * Returns whether a seed may be running without being a member. A seed that refuses connections is known not to run.
+         * Returns whether a seed may be running without being a member. A seed that refuses
+         * connections is known not to run.
          */
         boolean hasUnexplainedSeed();
 

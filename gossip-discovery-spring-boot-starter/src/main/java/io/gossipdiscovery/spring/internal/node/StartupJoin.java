@@ -39,7 +39,8 @@ public final class StartupJoin implements ApplicationRunner, Ordered {
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     /**
-     * The interval at which DNS and the seeds are checked again. A membership change triggers an earlier check.
+     * The interval at which DNS and the seeds are checked again. A membership change triggers an
+     * earlier check.
      */
     private static final Duration RECHECK = Duration.ofSeconds(1);
 

@@ -24,7 +24,8 @@ final class HealthStatusTracker {
     static final int GRACE_SECONDS = 10;
 
     /**
-     * The grace period, in seconds, if health checks hang. It corresponds to five platform probes that each run into their timeout.
+     * The grace period, in seconds, if health checks hang. It corresponds to five platform probes
+     * that each run into their timeout.
      */
     static final int HANGING_GRACE_SECONDS = 5 * TIMEOUT_SECONDS;
 

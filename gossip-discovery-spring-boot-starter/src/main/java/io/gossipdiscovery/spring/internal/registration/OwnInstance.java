@@ -44,12 +44,14 @@ public final class OwnInstance implements ApplicationListener<ContextRefreshedEv
     private boolean isFromSettings;
 
     /**
-     * If the application defines its own registration bean, the instance that this bean had before the first start.
+     * If the application defines its own registration bean, the instance that this bean had before
+     * the first start.
      */
     private @Nullable Instance given;
 
     /**
-     * The metadata that was last derived from the settings. Any difference in the registration was made by the application.
+     * The metadata that was last derived from the settings. Any difference in the registration was
+     * made by the application.
      */
     private Map<String, String> described = Map.of();
 
@@ -83,7 +85,8 @@ public final class OwnInstance implements ApplicationListener<ContextRefreshedEv
     }
 
     /**
-     * Reads the addresses of the running web servers. If the process is now on a different machine than at its last start, the instance also gets a new id.
+     * Reads the addresses of the running web servers. If the process is now on a different machine
+     * than at its last start, the instance also gets a new id.
      */
     synchronized void serversStarted() {
         ApplicationContext child = management;
@@ -121,7 +124,8 @@ public final class OwnInstance implements ApplicationListener<ContextRefreshedEv
     }
 
     /**
-     * Updates the registration with a newly built instance, preserving the application's own changes to the metadata.
+     * Updates the registration with a newly built instance, preserving the application's own
+     * changes to the metadata.
      */
     synchronized void apply(GossipRegistration main, Instance description) {
         main.change(

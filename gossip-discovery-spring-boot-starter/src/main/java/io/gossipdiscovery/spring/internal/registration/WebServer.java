@@ -85,7 +85,8 @@ record WebServer(
     }
 
     /**
-     * Reads the settings from the embedded server's factory, which also reflects programmatic customizations.
+     * Reads the settings from the embedded server's factory, which also reflects programmatic
+     * customizations.
      */
     private static final class Embedded {
         static boolean isDefined(ApplicationContext context) {
@@ -111,7 +112,8 @@ record WebServer(
 
     private static final class Container {
         /**
-         * Returns the servlet context path, or null for a mock context in a test, which has no server.
+         * Returns the servlet context path, or null for a mock context in a test, which has no
+         * server.
          */
         static @Nullable String pathOf(Object bean) {
             return bean instanceof ServletContext servlet

@@ -14,7 +14,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Checks the port settings of the optional {@code gossip-discovery-bridge} module without depending on it.
+ * Checks the port settings of the optional {@code gossip-discovery-bridge} module without depending
+ * on it.
  */
 public final class BridgePorts {
     private static final String PREFIX = GossipDiscoveryProperties.PREFIX + ".bridge.";
@@ -38,7 +39,8 @@ public final class BridgePorts {
     }
 
     /**
-     * Disables fixed bridge ports in a test, so that it does not open those configured for production. Port 0 is still allowed.
+     * Disables fixed bridge ports in a test, so that it does not open those configured for
+     * production. Port 0 is still allowed.
      */
     static void turnOffFixedOnes(ConfigurableEnvironment environment) {
         Map<String, Object> off = new HashMap<>();

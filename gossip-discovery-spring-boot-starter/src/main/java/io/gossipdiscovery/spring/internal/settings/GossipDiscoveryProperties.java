@@ -221,8 +221,8 @@ public record GossipDiscoveryProperties(
      * @param retry Whether a GET, HEAD or OPTIONS request is sent to another instance, once, if the
      *     client could not connect.
      * @param choice How an instance is chosen within a priority. 'adaptive' is round robin in which
-     *     calls move from a failing or overloaded instance to a better one. 'round-robin' never does
-     *     that. A balancer that the application defines is used in both cases.
+     *     calls move from a failing or overloaded instance to a better one. 'round-robin' never
+     *     does that. A balancer that the application defines is used in both cases.
      */
     public record LoadBalancer(
             @DefaultValue("5m") Duration ejectionTime,
@@ -232,7 +232,8 @@ public record GossipDiscoveryProperties(
     /** How the load balancer chooses among the instances that may get a call. */
     public enum Choice {
         /**
-         * Round robin, except that calls move from a failing or overloaded instance to a better one.
+         * Round robin, except that calls move from a failing or overloaded instance to a better
+         * one.
          */
         ADAPTIVE,
         /** Strict round robin, as in Spring Cloud LoadBalancer. */

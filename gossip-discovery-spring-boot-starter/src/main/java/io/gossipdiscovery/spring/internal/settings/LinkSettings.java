@@ -13,7 +13,8 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * Checks the settings for links to other sites without depending on the bridge module, which implements them.
+ * Checks the settings for links to other sites without depending on the bridge module, which
+ * implements them.
  */
 final class LinkSettings {
     private static final String PREFIX = GossipDiscoveryProperties.PREFIX + ".sites.";

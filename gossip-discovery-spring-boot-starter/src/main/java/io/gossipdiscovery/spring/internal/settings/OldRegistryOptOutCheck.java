@@ -88,7 +88,8 @@ public enum OldRegistryOptOutCheck {
     }
 
     /**
-     * Returns whether another registry's settings start the application out of service. The intent of that setting is unambiguous, so it also applies to gossip.
+     * Returns whether another registry's settings start the application out of service. The intent
+     * of that setting is unambiguous, so it also applies to gossip.
      */
     public static boolean isOutOfService(Environment environment) {
         Binder binder = Binder.get(environment);

@@ -9,7 +9,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Finds the known setting that a possibly misspelled property name was meant to be. Names are compared word by word, ignoring case and separators. Immutable.
+ * Finds the known setting that a possibly misspelled property name was meant to be. Names are
+ * compared word by word, ignoring case and separators. Immutable.
  */
 final class PropertyNameMatcher {
 
@@ -20,7 +21,8 @@ final class PropertyNameMatcher {
     private static final Pattern KEY = Pattern.compile("[A-Za-z0-9+/]{43}");
 
     /**
-     * Words which indicate that an unknown property below our prefix was meant to be a security setting.
+     * Words which indicate that an unknown property below our prefix was meant to be a security
+     * setting.
      */
     private static final Pattern SECURITY_WORD =
             Pattern.compile(
@@ -115,7 +117,9 @@ final class PropertyNameMatcher {
     }
 
     /**
-     * Returns whether this unknown name was probably meant to be a security setting. The less its prefix resembles ours, the more closely the rest must match, because it may belong to the application or to another library.
+     * Returns whether this unknown name was probably meant to be a security setting. The less its
+     * prefix resembles ours, the more closely the rest must match, because it may belong to the
+     * application or to another library.
      */
     boolean meansSecurity(String value) {
         if (identity().endsWith("verifyname") && value.contains("{service}")) {
@@ -168,7 +172,8 @@ final class PropertyNameMatcher {
     }
 
     /**
-     * Returns an extra cost if only one of the two names has a list index. This distinguishes {@code service-name} from {@code services[0].name}.
+     * Returns an extra cost if only one of the two names has a list index. This distinguishes
+     * {@code service-name} from {@code services[0].name}.
      */
     private int indexPenalty(KnownSetting setting) {
         boolean needsIndex = setting.path().contains("[");

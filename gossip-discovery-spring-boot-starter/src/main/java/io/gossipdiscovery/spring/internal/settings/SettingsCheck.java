@@ -92,7 +92,8 @@ public final class SettingsCheck implements BeanFactoryInitializer<ListableBeanF
     }
 
     /**
-     * Fails if the list of keys skips an index. This is checked here, because Spring Boot's own error message would print the keys.
+     * Fails if the list of keys skips an index. This is checked here, because Spring Boot's own
+     * error message would print the keys.
      */
     private void requireKeysWithoutGap() {
         String property = PREFIX + ".security.key";
@@ -109,7 +110,8 @@ public final class SettingsCheck implements BeanFactoryInitializer<ListableBeanF
     }
 
     /**
-     * Fails unless the module for verified names is active. It looks for the bean rather than the jar, because the auto-configuration may be excluded.
+     * Fails unless the module for verified names is active. It looks for the bean rather than the
+     * jar, because the auto-configuration may be excluded.
      */
     private void requireVerifiedNames(String property) {
         boolean isSet =

@@ -39,8 +39,8 @@ public final class TestIsolation implements EnvironmentPostProcessor, Ordered {
     }
 
     /**
-     * Isolates a context that Spring's test support is starting on this thread without a
-     * {@code SpringApplication}, as {@code @SpringJUnitConfig} and the context runners do.
+     * Isolates a context that Spring's test support is starting on this thread without a {@code
+     * SpringApplication}, as {@code @SpringJUnitConfig} and the context runners do.
      */
     public static void isolateIfInTest(ConfigurableEnvironment environment) {
         if (isInTest()) {

@@ -45,7 +45,8 @@ record UnknownSetting(
     private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^:}$]+)");
 
     /**
-     * Matches a secret inside a property name, where it ends up if the separator before the value is mistyped.
+     * Matches a secret inside a property name, where it ends up if the separator before the value
+     * is mistyped.
      */
     private static final Pattern SECRET_IN_NAME = Pattern.compile("(?<=[:= ]).+|[A-Za-z0-9+/]{43}");
 
@@ -159,7 +160,8 @@ record UnknownSetting(
         }
 
         /**
-         * Returns whether this is a group of settings without entries, which YAML produces if all of them are commented out.
+         * Returns whether this is a group of settings without entries, which YAML produces if all
+         * of them are commented out.
          */
         boolean isEmptyGroup() {
             return written.isGroup() && value().isEmpty();

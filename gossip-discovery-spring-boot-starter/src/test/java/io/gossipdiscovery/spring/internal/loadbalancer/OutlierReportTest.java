@@ -150,7 +150,10 @@ class OutlierReportTest {
         assertThat(logLines(output)).isEmpty();
 
         call(200, this::fail);
-        assertThat(logLines(output)).singleElement().asString().contains("is an outlier", "0 of 40");
+        assertThat(logLines(output))
+                .singleElement()
+                .asString()
+                .contains("is an outlier", "0 of 40");
         assertThat(NodeAccess.inspect(node.discovery()).history())
                 .filteredOn(it -> it.kind() == HistoryEntry.Kind.OUTLIER)
                 .filteredOn(it -> it.member().id().equals(provider.self()))
@@ -178,7 +181,9 @@ class OutlierReportTest {
         assertThat(logLines(output))
                 .last()
                 .asString()
-                .contains("is no longer an outlier", "still failed, but no other instance does better");
+                .contains(
+                        "is no longer an outlier",
+                        "still failed, but no other instance does better");
     }
 
     @Test

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 
-import io.gossipdiscovery.bridge.internal.link.PollResponse;
 import io.gossipdiscovery.bridge.internal.link.InstanceGroup;
 import io.gossipdiscovery.bridge.internal.link.InstanceGroups;
 import io.gossipdiscovery.bridge.internal.link.PollRequest;
+import io.gossipdiscovery.bridge.internal.link.PollResponse;
 import io.gossipdiscovery.model.Instance;
 
 import org.junit.jupiter.params.provider.MethodSource;
@@ -29,7 +29,8 @@ class LinkFuzzTest {
     static Stream<byte[]> samples() {
         List<String> names = List.of("orders", "stock");
         InstanceGroups none = InstanceGroups.EMPTY;
-        PollRequest poll = new PollRequest("eu", "us", 1, 2, true, names, none.hash(), none.shortHashes());
+        PollRequest poll =
+                new PollRequest("eu", "us", 1, 2, true, names, none.hash(), none.shortHashes());
         PollResponse answer =
                 new PollResponse(
                         1,

@@ -139,7 +139,8 @@ public final class TlsFiles {
     }
 
     /**
-     * Checks that the private key matches the certificate. A renewal may write the two files one after the other, and a mismatched pair would fail every handshake.
+     * Checks that the private key matches the certificate. A renewal may write the two files one
+     * after the other, and a mismatched pair would fail every handshake.
      */
     private static void checkKeyFits(Pem pem) throws GeneralSecurityException {
         PublicKey publicKey =

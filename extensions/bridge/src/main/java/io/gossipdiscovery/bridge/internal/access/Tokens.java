@@ -41,7 +41,8 @@ public final class Tokens {
     private final SecretFile file;
 
     /**
-     * The parties, keyed by the hash of their token so that lookup times reveal nothing about the tokens.
+     * The parties, keyed by the hash of their token so that lookup times reveal nothing about the
+     * tokens.
      */
     private volatile Map<String, Party> byHash;
 

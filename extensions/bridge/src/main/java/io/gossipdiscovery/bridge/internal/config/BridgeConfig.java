@@ -29,7 +29,8 @@ public final class BridgeConfig {
     private final Values values;
 
     /**
-     * The mutable values behind a configuration. They are modified only while a new copy is being built.
+     * The mutable values behind a configuration. They are modified only while a new copy is being
+     * built.
      */
     private static final class Values implements Cloneable {
         Map<Api, InetSocketAddress> ports = Map.of();

@@ -9,7 +9,8 @@ public final class BridgeSettingException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 
     /**
-     * Matches a setting name in braces. The word {@code service} is excluded, because it is a placeholder in the address of an ingress.
+     * Matches a setting name in braces. The word {@code service} is excluded, because it is a
+     * placeholder in the address of an ingress.
      */
     private static final Pattern SETTING = Pattern.compile("\\{(?!service})([a-z-]+)}");
 
@@ -29,7 +30,8 @@ public final class BridgeSettingException extends IllegalArgumentException {
     /**
      * Returns the message with the settings spelled as the user has configured them.
      *
-     * @param rename converts a setting name, for example from {@code token-file} to {@code --token-file}
+     * @param rename converts a setting name, for example from {@code token-file} to {@code
+     *     --token-file}
      */
     public String getMessage(UnaryOperator<String> rename) {
         return format(template, rename);

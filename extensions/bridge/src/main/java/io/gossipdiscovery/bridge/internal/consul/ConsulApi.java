@@ -3,9 +3,9 @@ package io.gossipdiscovery.bridge.internal.consul;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonPrimitive;
 
-import io.gossipdiscovery.bridge.internal.http.RequestHandler;
 import io.gossipdiscovery.bridge.internal.http.HttpStatusException;
 import io.gossipdiscovery.bridge.internal.http.Request;
+import io.gossipdiscovery.bridge.internal.http.RequestHandler;
 import io.gossipdiscovery.bridge.internal.http.Response;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.ClusterJoinCheck;
@@ -118,7 +118,8 @@ public final class ConsulApi implements RequestHandler {
     public CompletableFuture<Response> handle(Request request) {
         List<String> path = request.path();
         if (path.size() < 2 || !path.get(0).equals("v1") || !CONSULS.contains(path.get(1))) {
-            throw new HttpStatusException(404, "This port serves Consul's API below /v1, and /prometheus.");
+            throw new HttpStatusException(
+                    404, "This port serves Consul's API below /v1, and /prometheus.");
         }
         if (!request.method().equals("GET") || path.size() < 3 || path.size() > 4) {
             throw notSupported(request);
@@ -170,7 +171,8 @@ public final class ConsulApi implements RequestHandler {
         requireReady();
         IndexedSnapshot snapshot = snapshots.get(query.snapshot(read.snapshot));
         if (!search.isOver() && read.canWait && snapshot.entries.isEmpty()) {
-            throw new HttpStatusException(503, "This bridge has not found its cluster yet. See its log.");
+            throw new HttpStatusException(
+                    503, "This bridge has not found its cluster yet. See its log.");
         }
         Function<List<ConsulEntry>, String> body =
                 all ->
@@ -214,7 +216,8 @@ public final class ConsulApi implements RequestHandler {
             case "status/leader" -> fixed(new JsonPrimitive(self));
             case "status/peers" -> fixed(ConsulJson.texts(List.of(self)));
             case "health/service", "health/checks", "health/state", "catalog/service" ->
-                    throw new HttpStatusException(400, "The name at the end of the path is missing.");
+                    throw new HttpStatusException(
+                            400, "The name at the end of the path is missing.");
             default -> throw notSupported(request);
         };
     }
@@ -235,7 +238,8 @@ public final class ConsulApi implements RequestHandler {
                     new Read(name, Set.of("tag"), true, all -> array(all.map(json::catalog)));
             case "health/state" -> {
                 if (!STATES.contains(name)) {
-                    throw new HttpStatusException(400, "The state must be any, passing, warning or critical.");
+                    throw new HttpStatusException(
+                            400, "The state must be any, passing, warning or critical.");
                 }
                 yield ofAll(
                         all ->

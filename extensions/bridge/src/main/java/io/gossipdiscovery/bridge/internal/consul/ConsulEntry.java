@@ -64,7 +64,8 @@ record ConsulEntry(
     }
 
     /**
-     * Adds this entry to the map. Consul requires ids to be unique within a node, so an entry with the same id but another port gets a new id.
+     * Adds this entry to the map. Consul requires ids to be unique within a node, so an entry with
+     * the same id but another port gets a new id.
      */
     private void addTo(Map<List<String>, ConsulEntry> all) {
         ConsulEntry first = all.putIfAbsent(List.of(node(), instance.id()), this);

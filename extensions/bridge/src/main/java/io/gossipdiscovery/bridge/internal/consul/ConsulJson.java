@@ -83,7 +83,8 @@ record ConsulJson(String datacenter) {
     }
 
     /**
-     * Returns the health check of an instance. It includes every value that Traefik uses, because Traefik reloads the services only when a check changes.
+     * Returns the health check of an instance. It includes every value that Traefik uses, because
+     * Traefik reloads the services only when a check changes.
      */
     JsonObject check(ConsulEntry entry) {
         Route.Reason reason = entry.leftOut();

@@ -24,7 +24,8 @@ import java.util.stream.Collectors;
  * @param tags in lower case. An instance needs all of them
  * @param site the only site to list. Empty for the instances that get calls, wherever they run
  */
-record ConsulQuery(long index, Duration maxWait, Set<String> tags, boolean onlyPassing, String site) {
+record ConsulQuery(
+        long index, Duration maxWait, Set<String> tags, boolean onlyPassing, String site) {
     private static final Duration DEFAULT_WAIT = Duration.ofMinutes(5);
 
     /** Maximum time that an answer waits, as in Consul. A longer time is cut. */
@@ -97,7 +98,8 @@ record ConsulQuery(long index, Duration maxWait, Set<String> tags, boolean onlyP
         try {
             return text == null || text.isEmpty() ? 0 : Long.parseUnsignedLong(text);
         } catch (NumberFormatException e) {
-            throw new HttpStatusException(400, "Invalid index: send the X-Consul-Index of the last answer.");
+            throw new HttpStatusException(
+                    400, "Invalid index: send the X-Consul-Index of the last answer.");
         }
     }
 
@@ -110,7 +112,8 @@ record ConsulQuery(long index, Duration maxWait, Set<String> tags, boolean onlyP
         Matcher part = TIME.matcher(text);
         for (int at = 0; at < text.length(); at = part.end()) {
             if (!part.region(at, text.length()).lookingAt()) {
-                throw new HttpStatusException(400, "Invalid wait time: write one such as 500ms, 30s or 5m.");
+                throw new HttpStatusException(
+                        400, "Invalid wait time: write one such as 500ms, 30s or 5m.");
             }
             nanos += Double.parseDouble(part.group(1)) * NANOS.getOrDefault(part.group(2), 0.0);
         }
@@ -123,7 +126,9 @@ record ConsulQuery(long index, Duration maxWait, Set<String> tags, boolean onlyP
         return switch (text == null ? "false" : text.toLowerCase(Locale.ROOT)) {
             case "", "1", "t", "true" -> true;
             case "0", "f", "false" -> false;
-            default -> throw new HttpStatusException(400, "Invalid value for ?passing: write true or false.");
+            default ->
+                    throw new HttpStatusException(
+                            400, "Invalid value for ?passing: write true or false.");
         };
     }
 

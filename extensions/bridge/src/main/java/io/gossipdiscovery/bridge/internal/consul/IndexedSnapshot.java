@@ -8,7 +8,8 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * The instances of one service, or of all services, at one Consul index, together with the cached responses for them.
+ * The instances of one service, or of all services, at one Consul index, together with the cached
+ * responses for them.
  */
 final class IndexedSnapshot {
     /** Maximum number of kept answers. At the limit, the least recently used one is dropped. */

@@ -30,19 +30,22 @@ import java.util.TreeMap;
  */
 final class SnapshotCache {
     /**
-     * The snapshot name that stands for all services, which no real service can have. With a site suffix, it stands for all services of that site.
+     * The snapshot name that stands for all services, which no real service can have. With a site
+     * suffix, it stands for all services of that site.
      */
     static final String ALL = "";
 
     /**
-     * Maximum number of removed services whose Consul index is remembered. At the limit, the least recently used one falls back to the initial index.
+     * Maximum number of removed services whose Consul index is remembered. At the limit, the least
+     * recently used one falls back to the initial index.
      */
     private static final int MAX_ENDED = 4096;
 
     private static final int BRIDGE_BITS = 10;
 
     /**
-     * The cached state of one service. {@code lists} names the all-services snapshots that include it.
+     * The cached state of one service. {@code lists} names the all-services snapshots that include
+     * it.
      */
     private record Service(Route route, IndexedSnapshot snapshot, Set<String> lists) {}
 
@@ -113,7 +116,8 @@ final class SnapshotCache {
     }
 
     /**
-     * Returns every name that a client can look up, including unlisted imports and names with the local site as their suffix.
+     * Returns every name that a client can look up, including unlisted imports and names with the
+     * local site as their suffix.
      */
     private List<Source> sources(Catalog catalog, Optional<String> home) {
         List<Source> all = new ArrayList<>();

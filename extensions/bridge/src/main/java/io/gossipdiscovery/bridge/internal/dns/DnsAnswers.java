@@ -54,20 +54,23 @@ public final class DnsAnswers {
     private static final int RECORD_BYTES = 12;
 
     /**
-     * The SRV weight of a single instance when it is listed together with an ingress. HAProxy divides weights by this number.
+     * The SRV weight of a single instance when it is listed together with an ingress. HAProxy
+     * divides weights by this number.
      */
     private static final int WEIGHT_UNIT = 256;
 
     private static final int MAX_WEIGHT = 65_535;
 
     /**
-     * How a query arrived, which determines the maximum size of the response. Records that do not fit are omitted.
+     * How a query arrived, which determines the maximum size of the response. Records that do not
+     * fit are omitted.
      */
     public enum Transport {
         /** Ordinary UDP. The size avoids IP fragmentation and limits amplification attacks. */
         UDP(1232),
         /**
-         * UDP from an address that has exceeded its rate limit. It gets a truncated response, which makes a real client retry over TCP.
+         * UDP from an address that has exceeded its rate limit. It gets a truncated response, which
+         * makes a real client retry over TCP.
          */
         UDP_RATE_LIMITED(0),
         /** The size that HAProxy's usual configuration for Consul asks for. */
@@ -275,7 +278,8 @@ public final class DnsAnswers {
     }
 
     /**
-     * Adds as many records as fit. dnsjava would drop the whole record set if it is too large, but HAProxy can use a partial one.
+     * Adds as many records as fit. dnsjava would drop the whole record set if it is too large, but
+     * HAProxy can use a partial one.
      */
     private void addInstances(
             Message answer, Map<InetSocketAddress, Integer> instances, int maxBytes) {

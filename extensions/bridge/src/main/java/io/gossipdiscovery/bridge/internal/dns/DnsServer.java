@@ -6,9 +6,9 @@ import io.gossipdiscovery.bridge.internal.dns.DnsAnswers.Transport;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters.Count;
 import io.gossipdiscovery.bridge.internal.runtime.FairLimit;
-import io.gossipdiscovery.bridge.internal.runtime.ThreadFailureGuard;
 import io.gossipdiscovery.bridge.internal.runtime.RateLimit;
 import io.gossipdiscovery.bridge.internal.runtime.ServerPorts;
+import io.gossipdiscovery.bridge.internal.runtime.ThreadFailureGuard;
 import io.gossipdiscovery.internal.shared.BackgroundLog;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
@@ -47,7 +47,8 @@ public final class DnsServer {
     private static final int READ_BYTES = 512;
 
     /**
-     * The size of the UDP socket buffer. It is large, because an overflow would drop the queries of all clients alike.
+     * The size of the UDP socket buffer. It is large, because an overflow would drop the queries of
+     * all clients alike.
      */
     private static final int UDP_BUFFER_BYTES = 4 << 20;
 
@@ -76,7 +77,8 @@ public final class DnsServer {
     private final FairLimit<Channel> unsentBytes;
 
     /**
-     * Limits each client address to a quarter of the bridge's processing time, with a burst of one second. Further queries are dropped.
+     * Limits each client address to a quarter of the bridge's processing time, with a burst of one
+     * second. Further queries are dropped.
      */
     private final RateLimit workNanos = new RateLimit(250_000_000, 1_000_000_000);
 

@@ -66,7 +66,8 @@ final class DnsZone {
     /** A name without records. */
     enum Nothing implements Found {
         /**
-         * The name has no records, but names below it exist. NXDOMAIN would deny those as well (RFC 8020).
+         * The name has no records, but names below it exist. NXDOMAIN would deny those as well (RFC
+         * 8020).
          */
         PARENT,
         UNKNOWN

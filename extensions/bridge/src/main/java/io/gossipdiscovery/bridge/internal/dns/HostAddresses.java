@@ -33,7 +33,8 @@ final class HostAddresses implements AutoCloseable {
     private static final int MAX_THREADS = 16;
 
     /**
-     * Maximum number of concurrent DNS lookups for one party, so that its hanging lookups cannot occupy all threads.
+     * Maximum number of concurrent DNS lookups for one party, so that its hanging lookups cannot
+     * occupy all threads.
      */
     private static final int MAX_PER_PARTY = 4;
 

@@ -6,26 +6,26 @@ import io.gossipdiscovery.bridge.internal.access.ServicePatterns;
 import io.gossipdiscovery.bridge.internal.access.TokenChange;
 import io.gossipdiscovery.bridge.internal.consul.ConsulTags;
 import io.gossipdiscovery.bridge.internal.http.AccessCheck;
-import io.gossipdiscovery.bridge.internal.http.RequestHandler;
 import io.gossipdiscovery.bridge.internal.http.HttpStatusException;
 import io.gossipdiscovery.bridge.internal.http.Request;
+import io.gossipdiscovery.bridge.internal.http.RequestHandler;
 import io.gossipdiscovery.bridge.internal.http.Response;
 import io.gossipdiscovery.bridge.internal.readiness.ReadinessTracker;
-import io.gossipdiscovery.bridge.internal.registry.InstanceQuota;
 import io.gossipdiscovery.bridge.internal.registry.ClientPortMonitor;
 import io.gossipdiscovery.bridge.internal.registry.ClusterRegistrations;
 import io.gossipdiscovery.bridge.internal.registry.DoubleRegistrationWarnings;
 import io.gossipdiscovery.bridge.internal.registry.EurekaField;
 import io.gossipdiscovery.bridge.internal.registry.EurekaRegistration;
 import io.gossipdiscovery.bridge.internal.registry.HostNameCache;
+import io.gossipdiscovery.bridge.internal.registry.InstanceQuota;
 import io.gossipdiscovery.bridge.internal.registry.Lease;
 import io.gossipdiscovery.bridge.internal.registry.Registry;
 import io.gossipdiscovery.bridge.internal.registry.SocketConnector;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters.Count;
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
-import io.gossipdiscovery.bridge.internal.runtime.ThreadFailureGuard;
 import io.gossipdiscovery.bridge.internal.runtime.Scheduler;
+import io.gossipdiscovery.bridge.internal.runtime.ThreadFailureGuard;
 import io.gossipdiscovery.internal.shared.BackgroundLog;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -103,7 +103,10 @@ public final class EurekaApi implements RequestHandler {
         }
         context.loop()
                 .scheduleWithFixedDelay(
-                        ThreadFailureGuard.task(this::tick), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+                        ThreadFailureGuard.task(this::tick),
+                        TICK_MILLIS,
+                        TICK_MILLIS,
+                        TimeUnit.MILLISECONDS);
         return () -> parts.forEach(Subscription::close);
     }
 
@@ -161,7 +164,8 @@ public final class EurekaApi implements RequestHandler {
             return CompletableFuture.completedFuture(read(request, path));
         }
         if (node.diagnostics().isJoining()) {
-            throw new HttpStatusException(503, "This bridge is joining its cluster. That takes up to 5 s.");
+            throw new HttpStatusException(
+                    503, "This bridge is joining its cluster. That takes up to 5 s.");
         }
         try {
             return CompletableFuture.completedFuture(write(request, path));
@@ -204,12 +208,16 @@ public final class EurekaApi implements RequestHandler {
         };
     }
 
-    private static Response instance(@Nullable EurekaRegistration found, EurekaResponseWriter format) {
-        return found == null ? notFound() : new EurekaResponseWriter(format.isJson(), false).instance(found);
+    private static Response instance(
+            @Nullable EurekaRegistration found, EurekaResponseWriter format) {
+        return found == null
+                ? notFound()
+                : new EurekaResponseWriter(format.isJson(), false).instance(found);
     }
 
     /**
-     * Returns a 404 response without a body, because Spring's client would try to parse a body as an instance.
+     * Returns a 404 response without a body, because Spring's client would try to parse a body as
+     * an instance.
      */
     private static Response notFound() {
         return Response.empty(404);
@@ -221,7 +229,8 @@ public final class EurekaApi implements RequestHandler {
         }
         String service = NameSanitizer.service(path.get(1));
         if (!request.party().mayRegister().matches(service)) {
-            throw new HttpStatusException(403, "This token may not register or change this application.");
+            throw new HttpStatusException(
+                    403, "This token may not register or change this application.");
         }
 
         if (ReservedSiteNames.hasSite(node.catalog(), service)) {
@@ -241,14 +250,16 @@ public final class EurekaApi implements RequestHandler {
                 default -> throw new HttpStatusException(405, "Eureka's API has no such request.");
             };
         } catch (IllegalArgumentException e) {
-            throw new HttpStatusException(400, "The bridge cannot list this: " + e.getMessage() + ".");
+            throw new HttpStatusException(
+                    400, "The bridge cannot list this: " + e.getMessage() + ".");
         }
     }
 
     private static EurekaRegistration readRegistration(Request request) {
         String type = request.header("Content-Type").toLowerCase(Locale.ROOT);
         if (!type.contains("json") && !type.contains("xml")) {
-            throw new HttpStatusException(415, "Set the Content-Type to application/json or application/xml.");
+            throw new HttpStatusException(
+                    415, "Set the Content-Type to application/json or application/xml.");
         }
         EurekaRegistration sent =
                 type.contains("json")
@@ -261,7 +272,8 @@ public final class EurekaApi implements RequestHandler {
     private Response register(Request request, String service) {
         EurekaRegistration registration = readRegistration(request);
         if (!registration.instance().service().equals(service)) {
-            throw new HttpStatusException(400, "The URL names another application than 'app' in the body.");
+            throw new HttpStatusException(
+                    400, "The URL names another application than 'app' in the body.");
         }
         if (!registration.vips().stream().allMatch(request.party().mayRegister()::matches)) {
             throw new HttpStatusException(403, "This token may not register this VIP address.");
@@ -312,14 +324,16 @@ public final class EurekaApi implements RequestHandler {
     }
 
     /**
-     * Sets or removes a status override. After a removal the status defaults to UNKNOWN, which makes the client register again.
+     * Sets or removes a status override. After a removal the status defaults to UNKNOWN, which
+     * makes the client register again.
      */
     private Response changeStatus(Request request, Instance.Key key) {
         boolean isSet = request.method().equals("PUT");
         String value = request.parameter("value");
         InstanceStatus status = EurekaRegistration.status(String.valueOf(value));
         if (!status.name().equals(value) && (isSet || value != null)) {
-            throw new HttpStatusException(400, "value must be UP, DOWN, STARTING, OUT_OF_SERVICE or UNKNOWN.");
+            throw new HttpStatusException(
+                    400, "value must be UP, DOWN, STARTING, OUT_OF_SERVICE or UNKNOWN.");
         }
         EurekaRegistration known = registry.find(key);
         if (known == null) {

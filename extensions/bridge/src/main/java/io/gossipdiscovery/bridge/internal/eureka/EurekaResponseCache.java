@@ -42,7 +42,8 @@ final class EurekaResponseCache {
     private static final int MAX_KEPT_BYTES = 8 << 20;
 
     /**
-     * Cached responses stay valid, even if the catalog changes, for this multiple of the time it took to build them. This leaves time for heartbeats when a large catalog changes constantly.
+     * Cached responses stay valid, even if the catalog changes, for this multiple of the time it
+     * took to build them. This leaves time for heartbeats when a large catalog changes constantly.
      */
     private static final int REST_FACTOR = 5;
 
@@ -69,7 +70,8 @@ final class EurekaResponseCache {
     private long workNanos;
 
     /**
-     * A version number of the cached list. It starts at a random value, so that it differs between bridges.
+     * A version number of the cached list. It starts at a random value, so that it differs between
+     * bridges.
      */
     private long edition = ThreadLocalRandom.current().nextLong();
 
@@ -84,7 +86,8 @@ final class EurekaResponseCache {
     }
 
     /**
-     * Updates the VIP addresses that imported instances inherit. Must be called after each change of the catalog.
+     * Updates the VIP addresses that imported instances inherit. Must be called after each change
+     * of the catalog.
      */
     void remember(Catalog latest) {
         vips.values().forEach(it -> it.update(latest));
@@ -136,7 +139,9 @@ final class EurekaResponseCache {
                 () ->
                         select(
                                 format,
-                                ReservedSiteNames.hasSite(catalog, vip) ? List.of(vip) : catalog.services(),
+                                ReservedSiteNames.hasSite(catalog, vip)
+                                        ? List.of(vip)
+                                        : catalog.services(),
                                 hasVip));
     }
 
@@ -166,7 +171,8 @@ final class EurekaResponseCache {
     }
 
     /**
-     * Brings the cache up to date with the latest catalog. Call it regularly, because a client that switches over from another bridge may ask for the delta at any time.
+     * Brings the cache up to date with the latest catalog. Call it regularly, because a client that
+     * switches over from another bridge may ask for the delta at any time.
      */
     void refresh() {
         long start = System.nanoTime();
@@ -209,7 +215,9 @@ final class EurekaResponseCache {
     }
 
     private Response select(
-            EurekaResponseWriter format, List<String> services, Predicate<EurekaRegistration> filter) {
+            EurekaResponseWriter format,
+            List<String> services,
+            Predicate<EurekaRegistration> filter) {
         List<List<EurekaRegistration>> applications = new ArrayList<>();
         Map<String, Integer> statuses = new TreeMap<>();
         for (String service : services) {

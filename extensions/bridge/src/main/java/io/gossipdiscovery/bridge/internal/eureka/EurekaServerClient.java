@@ -38,7 +38,8 @@ record EurekaServerClient(URI uri) {
     private static final int MAX_BYTES = 16 << 20;
 
     /**
-     * Maximum size of one instance in the response, because its parsed JSON tree needs far more memory. A larger instance fails the request.
+     * Maximum size of one instance in the response, because its parsed JSON tree needs far more
+     * memory. A larger instance fails the request.
      */
     private static final int MAX_INSTANCE_BYTES = 256 << 10;
 
@@ -90,7 +91,8 @@ record EurekaServerClient(URI uri) {
     }
 
     /**
-     * Parses the response one instance at a time, because a JSON tree of the whole list would need too much memory.
+     * Parses the response one instance at a time, because a JSON tree of the whole list would need
+     * too much memory.
      */
     private static Copy parse(LimitedInput body) throws IOException {
         Copy copy = new Copy(new ArrayList<>(), new TreeSet<>());
@@ -113,7 +115,8 @@ record EurekaServerClient(URI uri) {
     }
 
     /**
-     * Reads each element of the named field of a JSON object, and returns whether the field exists. A single element may appear without an array.
+     * Reads each element of the named field of a JSON object, and returns whether the field exists.
+     * A single element may appear without an array.
      */
     private static boolean each(JsonReader in, String name, Reading element) throws IOException {
         boolean isFound = false;

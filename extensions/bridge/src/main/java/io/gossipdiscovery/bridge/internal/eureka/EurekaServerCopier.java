@@ -36,7 +36,8 @@ final class EurekaServerCopier {
     private static final long INTERVAL_SECONDS = 5;
 
     /**
-     * The polling interval while waiting for the node to join, or for the copied instances to appear in the catalog.
+     * The polling interval while waiting for the node to join, or for the copied instances to
+     * appear in the catalog.
      */
     private static final long POLL_MILLIS = 20;
 
@@ -77,12 +78,14 @@ final class EurekaServerCopier {
 
     private void read() {
         if (context.node().diagnostics().isJoining()) {
-            thread.schedule(ThreadFailureGuard.task(this::read), POLL_MILLIS, TimeUnit.MILLISECONDS);
+            thread.schedule(
+                    ThreadFailureGuard.task(this::read), POLL_MILLIS, TimeUnit.MILLISECONDS);
             return;
         }
         thread.schedule(ThreadFailureGuard.task(this::read), INTERVAL_SECONDS, TimeUnit.SECONDS);
         List<String> failures = new ArrayList<>();
-        for (EurekaServerClient server : context.config().copyFrom().stream().map(EurekaServerClient::new).toList()) {
+        for (EurekaServerClient server :
+                context.config().copyFrom().stream().map(EurekaServerClient::new).toList()) {
             try {
                 EurekaServerClient.Copy copy = server.read();
                 // Waits, so that copies do not pile up while the event loop is busy.

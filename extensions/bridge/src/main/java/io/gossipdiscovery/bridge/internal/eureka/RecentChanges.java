@@ -25,7 +25,8 @@ final class RecentChanges {
     record Listed(String service, CatalogEntry entry, InstanceStatus status) {
 
         /**
-         * Returns the identity of this entry. It includes the address, because some clients identify instances by it.
+         * Returns the identity of this entry. It includes the address, because some clients
+         * identify instances by it.
          */
         private List<Object> key() {
             Instance it = entry.instance();
@@ -45,9 +46,11 @@ final class RecentChanges {
     private final Map<Object, Change> deleted = new LinkedHashMap<>();
 
     /**
-     * Limits the number of remembered deletions. At the limit, the oldest deletion of the party with the most is dropped.
+     * Limits the number of remembered deletions. At the limit, the oldest deletion of the party
+     * with the most is dropped.
      */
-    private final FairLimit<Object> deletions = new FairLimit<>(InstanceQuota.TOTAL, deleted::remove);
+    private final FairLimit<Object> deletions =
+            new FairLimit<>(InstanceQuota.TOTAL, deleted::remove);
 
     /** Compares the current list with the previous one and records the changes. */
     void update(List<Listed> all, long nowNanos) {
@@ -69,7 +72,9 @@ final class RecentChanges {
                     Instance instance = last.listed.entry.instance();
                     deleted.put(key, new Change(last.listed, Action.DELETED, nowNanos));
                     deletions.put(
-                            InstanceQuota.partyOf(instance), key, Math.round(InstanceQuota.sizeOf(instance)));
+                            InstanceQuota.partyOf(instance),
+                            key,
+                            Math.round(InstanceQuota.sizeOf(instance)));
                 });
     }
 

@@ -24,7 +24,8 @@ final class RefusalLog {
     private final Map<String, Boolean> logged = new LruMap<>(MAX_REMEMBERED);
 
     /**
-     * Limits the log lines for each party to a burst of 100 and then one per minute, in case it keeps inventing application names.
+     * Limits the log lines for each party to a burst of 100 and then one per minute, in case it
+     * keeps inventing application names.
      */
     private final RateLimit lines = new RateLimit(1.0 / 60, 100);
 

@@ -9,7 +9,8 @@ import io.gossipdiscovery.model.ServiceName;
 import java.util.Optional;
 
 /**
- * Prevents Eureka clients from registering service names and metadata that are reserved for instances of other sites.
+ * Prevents Eureka clients from registering service names and metadata that are reserved for
+ * instances of other sites.
  */
 final class ReservedSiteNames {
     private ReservedSiteNames() {}

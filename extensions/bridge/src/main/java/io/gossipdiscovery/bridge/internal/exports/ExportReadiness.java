@@ -18,14 +18,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides whether a node knows its cluster well enough to export it. An incomplete list would make the other site remove instances, whereas an error makes it keep them. Not thread-safe.
+ * Decides whether a node knows its cluster well enough to export it. An incomplete list would make
+ * the other site remove instances, whereas an error makes it keep them. Not thread-safe.
  */
 final class ExportReadiness {
     private final ClusterNode node;
     private final List<String> exported;
 
     /**
-     * The node's id at the time when it finished learning its cluster, or null if it has not finished yet.
+     * The node's id at the time when it finished learning its cluster, or null if it has not
+     * finished yet.
      */
     private @Nullable NodeId learnedAs;
 
@@ -47,7 +49,8 @@ final class ExportReadiness {
     }
 
     /**
-     * Returns whether the node knows its cluster well enough to export. Unlike a bridge, it waits for that without a time limit.
+     * Returns whether the node knows its cluster well enough to export. Unlike a bridge, it waits
+     * for that without a time limit.
      */
     boolean isReady(long nowNanos) {
         if (!node.isWorking()
@@ -63,7 +66,8 @@ final class ExportReadiness {
     }
 
     /**
-     * Returns whether all peers have stopped replying, in which case this node may be at fault. Other sites then keep their imports and check them directly until a peer replies again.
+     * Returns whether all peers have stopped replying, in which case this node may be at fault.
+     * Other sites then keep their imports and check them directly until a peer replies again.
      */
     private boolean isCutOff() {
         List<Member> peers = node.members().stream().skip(1).toList();
@@ -134,7 +138,8 @@ final class ExportReadiness {
     }
 
     /**
-     * Returns whether this node joined so recently that members may still be missing, for example because it or its seed was down.
+     * Returns whether this node joined so recently that members may still be missing, for example
+     * because it or its seed was down.
      */
     boolean isNew(long nowNanos) {
         return nowNanos - learnedNanos < ReadinessTracker.REUNION_NANOS;

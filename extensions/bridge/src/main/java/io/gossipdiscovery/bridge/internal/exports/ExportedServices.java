@@ -40,7 +40,8 @@ final class ExportedServices {
     private final Map<List<String>, Cached> cache = new LruMap<>(MAX_CACHED);
 
     /**
-     * The data that is exported in response to one poll. See {@link io.gossipdiscovery.bridge.internal.link.PollResponse}.
+     * The data that is exported in response to one poll. See {@link
+     * io.gossipdiscovery.bridge.internal.link.PollResponse}.
      *
      * @param services those that are wanted and allowed
      * @param callable the number of their instances that are not a last resort
@@ -91,7 +92,8 @@ final class ExportedServices {
     }
 
     /**
-     * Returns whether a service name has a site suffix. The catalog is consulted, because another link node may know sites that this one is not configured for.
+     * Returns whether a service name has a site suffix. The catalog is consulted, because another
+     * link node may know sites that this one is not configured for.
      */
     private static boolean hasSite(String service, Catalog catalog) {
         return ServiceName.parse(service)
@@ -147,7 +149,8 @@ final class ExportedServices {
     }
 
     /**
-     * Adds this site's weight to an exported instance, so that other sites remember the weight as long as they know the instance.
+     * Adds this site's weight to an exported instance, so that other sites remember the weight as
+     * long as they know the instance.
      */
     private Instance withWeight(Instance instance) {
         int behind = instance.remote().map(Instance.Remote::instancesBehind).orElse(0);

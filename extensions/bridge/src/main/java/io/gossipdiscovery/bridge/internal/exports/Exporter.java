@@ -1,18 +1,18 @@
 package io.gossipdiscovery.bridge.internal.exports;
 
 import io.gossipdiscovery.bridge.internal.access.TlsFiles;
-import io.gossipdiscovery.bridge.internal.http.RequestHandler;
 import io.gossipdiscovery.bridge.internal.http.HttpStatusException;
 import io.gossipdiscovery.bridge.internal.http.Request;
+import io.gossipdiscovery.bridge.internal.http.RequestHandler;
 import io.gossipdiscovery.bridge.internal.http.Response;
-import io.gossipdiscovery.bridge.internal.link.PollResponse;
 import io.gossipdiscovery.bridge.internal.link.InstanceGroups;
 import io.gossipdiscovery.bridge.internal.link.LinkCipher;
 import io.gossipdiscovery.bridge.internal.link.LinkContext;
 import io.gossipdiscovery.bridge.internal.link.LinkCounters.Count;
 import io.gossipdiscovery.bridge.internal.link.LinkKeys;
-import io.gossipdiscovery.bridge.internal.link.PollRequest;
 import io.gossipdiscovery.bridge.internal.link.PollFailure;
+import io.gossipdiscovery.bridge.internal.link.PollRequest;
+import io.gossipdiscovery.bridge.internal.link.PollResponse;
 import io.gossipdiscovery.internal.shared.LruMap;
 import io.gossipdiscovery.model.Subscription;
 
@@ -48,19 +48,22 @@ public final class Exporter implements RequestHandler {
     }
 
     /**
-     * The state that this node keeps for one importer. It need not be shared, because any other exporter can answer without it.
+     * The state that this node keeps for one importer. It need not be shared, because any other
+     * exporter can answer without it.
      */
     private static final class Session {
         long number = Long.MIN_VALUE;
 
         /**
-         * The {@link ExportReadiness#period} in which the importer was last in sync with this exporter.
+         * The {@link ExportReadiness#period} in which the importer was last in sync with this
+         * exporter.
          */
         OptionalLong agreedIn = OptionalLong.empty();
     }
 
     /** A poll that has no answer yet. */
-    private record Open(Peer peer, PollRequest poll, long sinceNanos, CompletableFuture<Response> answer) {
+    private record Open(
+            Peer peer, PollRequest poll, long sinceNanos, CompletableFuture<Response> answer) {
         @Override
         public boolean equals(Object other) {
             return this == other;
@@ -85,7 +88,8 @@ public final class Exporter implements RequestHandler {
     }
 
     /**
-     * Updates the export readiness even while no site is polling, and publishes a changed site weight.
+     * Updates the export readiness even while no site is polling, and publishes a changed site
+     * weight.
      */
     public void tick(long nowNanos) {
         knowledge.isReady(nowNanos);
@@ -124,7 +128,10 @@ public final class Exporter implements RequestHandler {
         return answer;
     }
 
-    /** Answers an encrypted poll, at once or when there is news. Throws a {@link HttpStatusException}. */
+    /**
+     * Answers an encrypted poll, at once or when there is news. Throws a {@link
+     * HttpStatusException}.
+     */
     public CompletableFuture<Response> poll(byte[] message) {
         return poll(open(message));
     }
@@ -169,7 +176,8 @@ public final class Exporter implements RequestHandler {
     }
 
     /**
-     * Rejects a poll if it is a replay, or if the response could make the importer remove instances that are still running.
+     * Rejects a poll if it is a replay, or if the response could make the importer remove instances
+     * that are still running.
      */
     private void admit(Open open) {
         Map<Long, Session> sessions = open.peer.sessions;

@@ -23,12 +23,15 @@ public final class AccessCheck {
     public static final AccessCheck THIS_MACHINE = new AccessCheck(null, true);
 
     /**
-     * The check for the port of site links, whose handler authenticates each POST by the link's key.
+     * The check for the port of site links, whose handler authenticates each POST by the link's
+     * key.
      */
     public static final AccessCheck KEY_IN_BODY = new AccessCheck(null, false);
 
     /**
-     * The delay for requests from an address that has sent too many wrong tokens. Together with the limit on unauthenticated connections, it allows about 340 guesses per second. It does not protect a weak token from an address that has already used it.
+     * The delay for requests from an address that has sent too many wrong tokens. Together with the
+     * limit on unauthenticated connections, it allows about 340 guesses per second. It does not
+     * protect a weak token from an address that has already used it.
      */
     static final Duration GUESS_DELAY = Duration.ofSeconds(3);
 
@@ -39,7 +42,8 @@ public final class AccessCheck {
     private final RateLimit guesses = new RateLimit(1, 20);
 
     /**
-     * Remembers which addresses have recently authenticated with which weak token, so that their requests are not delayed.
+     * Remembers which addresses have recently authenticated with which weak token, so that their
+     * requests are not delayed.
      */
     private final Map<List<String>, Boolean> knownClients = new LruMap<>(4096);
 
@@ -54,7 +58,8 @@ public final class AccessCheck {
 
     /**
      * Returns the party that has sent a request, or {@link Party#STRANGER} if the request needs
-     * none. Throws a {@link HttpStatusException} unless the client may read. Call it on the event loop.
+     * none. Throws a {@link HttpStatusException} unless the client may read. Call it on the event
+     * loop.
      */
     public Party admit(Request request, long nowNanos) {
         if (request.isHealthCheck()) {
@@ -95,7 +100,9 @@ public final class AccessCheck {
 
     /**
      * Returns whether a request must wait for {@link #GUESS_DELAY}, because its address has sent
-     * many wrong tokens. The first request with a correct but weak token is delayed too, or the timing would reveal that the guess was right. Requests are delayed rather than refused, because legitimate clients may share the address of a proxy with an attacker.
+     * many wrong tokens. The first request with a correct but weak token is delayed too, or the
+     * timing would reveal that the guess was right. Requests are delayed rather than refused,
+     * because legitimate clients may share the address of a proxy with an attacker.
      */
     boolean mustDelay(Request request, long nowNanos) {
         String address = Request.addressOf(request.connection());

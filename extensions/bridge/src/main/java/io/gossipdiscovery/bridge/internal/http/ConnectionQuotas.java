@@ -20,7 +20,8 @@ import java.util.Set;
 public final class ConnectionQuotas {
 
     /**
-     * The estimated heap use of an ordinary connection. A connection that needs more counts as several against the limit.
+     * The estimated heap use of an ordinary connection. A connection that needs more counts as
+     * several against the limit.
      */
     static final int CONNECTION_BYTES = 6 * 1024;
 

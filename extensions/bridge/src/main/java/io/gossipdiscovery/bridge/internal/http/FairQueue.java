@@ -37,7 +37,8 @@ final class FairQueue {
     private final Map<String, Backlog> recent = new LruMap<>(MAX_IDLE_PARTIES);
 
     /**
-     * The accumulated time of the party that was served last. An idle party resumes from at least this value, so it cannot save up credit.
+     * The accumulated time of the party that was served last. An idle party resumes from at least
+     * this value, so it cannot save up credit.
      */
     private long floorNanos;
 
@@ -72,10 +73,13 @@ final class FairQueue {
     }
 
     /**
-     * Schedules the next batch of tasks. A scheduled task lets Netty handle I/O first, which an ordinary task would not.
+     * Schedules the next batch of tasks. A scheduled task lets Netty handle I/O first, which an
+     * ordinary task would not.
      */
     private void scheduleSlice(ScheduledExecutorService loop) {
-        nextSlice = loop.schedule(ThreadFailureGuard.task(() -> runSlice(loop)), 0, TimeUnit.NANOSECONDS);
+        nextSlice =
+                loop.schedule(
+                        ThreadFailureGuard.task(() -> runSlice(loop)), 0, TimeUnit.NANOSECONDS);
     }
 
     private void runSlice(ScheduledExecutorService loop) {

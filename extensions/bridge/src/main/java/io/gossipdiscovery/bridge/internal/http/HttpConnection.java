@@ -94,7 +94,8 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
     private @Nullable Future<Response> answer;
 
     /**
-     * The name of the party that has sent the latest request, or null while the client is not authenticated.
+     * The name of the party that has sent the latest request, or null while the client is not
+     * authenticated.
      */
     private @Nullable String party;
 
@@ -133,7 +134,8 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
     }
 
     /**
-     * Queues a step of the TLS handshake. The time that it spends in the queue does not count towards the client's timeout.
+     * Queues a step of the TLS handshake. The time that it spends in the queue does not count
+     * towards the client's timeout.
      */
     private void enqueueHandshake(Runnable step) {
         if (state != State.IDLE) {
@@ -165,14 +167,16 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
     }
 
     /**
-     * Returns the name of the account that this connection is charged to. Unauthenticated clients share one account per IP address.
+     * Returns the name of the account that this connection is charged to. Unauthenticated clients
+     * share one account per IP address.
      */
     private String account() {
         return party != null ? party : "stranger " + Request.addressOf(channel);
     }
 
     /**
-     * Charges this connection to a party, and marks it as that party's most recently used connection.
+     * Charges this connection to a party, and marks it as that party's most recently used
+     * connection.
      */
     private void attributeTo(@Nullable String name) {
         party = name;
@@ -259,7 +263,8 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
     private void read(HttpObject part) {
         if (part.decoderResult().isFailure()) {
             throw part.decoderResult().cause() instanceof TooLongFrameException
-                    ? new HttpStatusException(431, "The URL has more than 4 kB, or the headers more than 8 kB.")
+                    ? new HttpStatusException(
+                            431, "The URL has more than 4 kB, or the headers more than 8 kB.")
                     : new HttpStatusException(400, "This is no valid HTTP request.");
         }
         if (part instanceof HttpRequest head) {
@@ -267,7 +272,8 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
         }
         if (part instanceof HttpContent content) {
             if (body.size() + content.content().readableBytes() > MAX_BODY_BYTES) {
-                throw new HttpStatusException(413, "The body has more than " + MAX_BODY_BYTES + " bytes.");
+                throw new HttpStatusException(
+                        413, "The body has more than " + MAX_BODY_BYTES + " bytes.");
             }
             body.writeBytes(ByteBufUtil.getBytes(content.content()));
         }
@@ -322,7 +328,8 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
         response.whenComplete(
                 (result, error) -> {
                     if (channel.isActive()) {
-                        ThreadFailureGuard.task(() -> send(error == null ? result : failure(error), isKept))
+                        ThreadFailureGuard.task(
+                                        () -> send(error == null ? result : failure(error), isKept))
                                 .run();
                     }
                 });

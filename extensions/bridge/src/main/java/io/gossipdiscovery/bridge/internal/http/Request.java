@@ -64,10 +64,12 @@ public record Request(
                                                     segment.replace("+", "%2B")))
                             .toList();
             if (uri.parameters().values().stream().mapToInt(List::size).sum() > MAX_PARAMETERS) {
-                throw new HttpStatusException(400, "The URL has more than " + MAX_PARAMETERS + " parameters.");
+                throw new HttpStatusException(
+                        400, "The URL has more than " + MAX_PARAMETERS + " parameters.");
             }
             if (path.size() > MAX_SEGMENTS) {
-                throw new HttpStatusException(400, "The path has more than " + MAX_SEGMENTS + " segments.");
+                throw new HttpStatusException(
+                        400, "The path has more than " + MAX_SEGMENTS + " segments.");
             }
             return new Request(
                     head,

@@ -98,7 +98,8 @@ final class ImportQuota {
     }
 
     /**
-     * Adds the instances to the imports if all of them fit, and otherwise none. Returns the remaining quota.
+     * Adds the instances to the imports if all of them fit, and otherwise none. Returns the
+     * remaining quota.
      */
     private static double take(
             List<Instance> all, double room, Map<Instance.Key, Instance> imports) {

@@ -19,11 +19,14 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Finds instances for which the catalog differs from what the other site has sent. It never overrides another node whose link works, so the catalog stabilizes even if two exporters disagree. This class has no clock and is not thread-safe.
+ * Finds instances for which the catalog differs from what the other site has sent. It never
+ * overrides another node whose link works, so the catalog stabilizes even if two exporters
+ * disagree. This class has no clock and is not thread-safe.
  */
 final class ImportRepair {
     /**
-     * How long an import must differ from the catalog before it is corrected. Another link node may simply have learned of the change a moment earlier.
+     * How long an import must differ from the catalog before it is corrected. Another link node may
+     * simply have learned of the change a moment earlier.
      */
     static final Duration DELAY = Duration.ofMillis(500);
 

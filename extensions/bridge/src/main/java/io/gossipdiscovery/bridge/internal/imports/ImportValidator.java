@@ -20,7 +20,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Validates the untrusted instances that another site has sent, and converts them to imports. Not thread-safe.
+ * Validates the untrusted instances that another site has sent, and converts them to imports. Not
+ * thread-safe.
  */
 final class ImportValidator {
     private final LinkSettings link;
@@ -114,7 +115,8 @@ final class ImportValidator {
     }
 
     /**
-     * Converts a received instance to an import. Its site and its use for failover come from the local settings, regardless of what the other site has sent.
+     * Converts a received instance to an import. Its site and its use for failover come from the
+     * local settings, regardless of what the other site has sent.
      */
     private Instance asImport(String service, Instance sent) {
         Instance.Remote remote =

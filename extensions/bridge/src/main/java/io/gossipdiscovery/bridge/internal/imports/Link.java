@@ -1,10 +1,10 @@
 package io.gossipdiscovery.bridge.internal.imports;
 
-import io.gossipdiscovery.bridge.internal.link.PollResponse;
 import io.gossipdiscovery.bridge.internal.link.InstanceGroups;
 import io.gossipdiscovery.bridge.internal.link.LinkContext;
 import io.gossipdiscovery.bridge.internal.link.LinkKeys;
 import io.gossipdiscovery.bridge.internal.link.PollFailure;
+import io.gossipdiscovery.bridge.internal.link.PollResponse;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings.LinkSettings;
 import io.gossipdiscovery.bridge.internal.runtime.ThreadFailureGuard;
 import io.gossipdiscovery.internal.shared.BackgroundLog;
@@ -23,7 +23,8 @@ public final class Link {
     private static final Logger log = BackgroundLog.getLogger(Link.class);
 
     /**
-     * The delay of the next poll for each import that a response has changed. The total delay is capped. This limits how much gossip another site can cause in this cluster.
+     * The delay of the next poll for each import that a response has changed. The total delay is
+     * capped. This limits how much gossip another site can cause in this cluster.
      */
     private static final Duration PAUSE_PER_CHANGE = Duration.ofNanos(500_000);
 
@@ -59,7 +60,8 @@ public final class Link {
     }
 
     /**
-     * Creates the links of a node, which share one import quota. They start with the first call to {@link #tick}.
+     * Creates the links of a node, which share one import quota. They start with the first call to
+     * {@link #tick}.
      */
     public static List<Link> of(LinkContext context, List<LinkKeys> keys) {
         ImportQuota quota = new ImportQuota();
@@ -73,7 +75,8 @@ public final class Link {
     }
 
     /**
-     * Runs the periodic work of the link. Polling starts once the node knows the addresses of its own site.
+     * Runs the periodic work of the link. Polling starts once the node knows the addresses of its
+     * own site.
      */
     public void tick(long nowNanos) {
         guarded(
@@ -149,7 +152,9 @@ public final class Link {
     }
 
     /**
-     * Returns whether the link port is open to the network, while the node gossips on loopback and has no peers. If both sites were set up like this, each would otherwise report the other as cut off.
+     * Returns whether the link port is open to the network, while the node gossips on loopback and
+     * has no peers. If both sites were set up like this, each would otherwise report the other as
+     * cut off.
      */
     private boolean isAloneOnLoopback() {
         return context.node().self().address().isLoopback()
@@ -182,7 +187,8 @@ public final class Link {
     }
 
     /**
-     * Returns the site's position in the failover order, moving a disconnected site behind the others. If all local link nodes then stop, callers still prefer a site that was working.
+     * Returns the site's position in the failover order, moving a disconnected site behind the
+     * others. If all local link nodes then stop, callers still prefer a site that was working.
      */
     private int order(State next) {
         if (state == null) {
@@ -211,7 +217,8 @@ public final class Link {
     }
 
     /**
-     * Runs a step and catches its failure, so that the timers keep running. A link that cannot apply responses becomes disconnected.
+     * Runs a step and catches its failure, so that the timers keep running. A link that cannot
+     * apply responses becomes disconnected.
      */
     private void guarded(Runnable step) {
         try {

@@ -43,7 +43,8 @@ final class LinkAddresses {
         }
 
         /**
-         * Stores the result of a DNS lookup. An empty result is ignored, because the site may be reachable while DNS is down.
+         * Stores the result of a DNS lookup. An empty result is ignored, because the site may be
+         * reachable while DNS is down.
          */
         void found(List<InetAddress> addresses) {
             int usualPort = url.getScheme().equals("https") ? 443 : 80;

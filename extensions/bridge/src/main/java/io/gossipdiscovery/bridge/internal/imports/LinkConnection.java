@@ -1,11 +1,11 @@
 package io.gossipdiscovery.bridge.internal.imports;
 
 import io.gossipdiscovery.bridge.internal.access.TlsFiles;
-import io.gossipdiscovery.bridge.internal.link.PollResponse;
 import io.gossipdiscovery.bridge.internal.link.LinkNetwork;
 import io.gossipdiscovery.bridge.internal.link.LinkNetwork.Listener;
 import io.gossipdiscovery.bridge.internal.link.LinkNetwork.Target;
 import io.gossipdiscovery.bridge.internal.link.PollFailure;
+import io.gossipdiscovery.bridge.internal.link.PollResponse;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;

@@ -8,14 +8,19 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * Determines the state that a link node announces for a link. Every change is gossiped and logged, so changes of the problem text and the round-trip time are damped. This class has no clock and is not thread-safe.
+ * Determines the state that a link node announces for a link. Every change is gossiped and logged,
+ * so changes of the problem text and the round-trip time are damped. This class has no clock and is
+ * not thread-safe.
  */
 final class LinkState {
-    /** Time without an answer after which a site is disconnected. All nodes know that within 3 s. */
+    /**
+     * Time without an answer after which a site is disconnected. All nodes know that within 3 s.
+     */
     static final Duration DISCONNECTED_AFTER = Duration.ofMillis(2700);
 
     /**
-     * The maximum time that one tick can add. A longer gap means that this process was paused, which must not count against the link.
+     * The maximum time that one tick can add. A longer gap means that this process was paused,
+     * which must not count against the link.
      */
     private static final long MAX_TICK_NANOS = Duration.ofMillis(500).toNanos();
 
@@ -23,7 +28,8 @@ final class LinkState {
     private static final long FAILURE_NANOS = Duration.ofSeconds(4).toNanos();
 
     /**
-     * The initial minimum time between two changes of the announced problem. It doubles with each change, up to a maximum.
+     * The initial minimum time between two changes of the announced problem. It doubles with each
+     * change, up to a maximum.
      */
     private static final long MIN_GAP_NANOS = Duration.ofMillis(250).toNanos();
 
@@ -80,7 +86,8 @@ final class LinkState {
     }
 
     /**
-     * Records a failed poll. This never changes the link's state, because anyone on the network path can make a poll fail.
+     * Records a failed poll. This never changes the link's state, because anyone on the network
+     * path can make a poll fail.
      */
     void failed(long nowNanos, PollFailure failure) {
         failedNanos.put(failure, nowNanos);

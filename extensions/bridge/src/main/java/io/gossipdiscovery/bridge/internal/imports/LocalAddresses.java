@@ -18,7 +18,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Collects the addresses of this site's members and instances, which an imported instance must not use. Not thread-safe.
+ * Collects the addresses of this site's members and instances, which an imported instance must not
+ * use. Not thread-safe.
  */
 final class LocalAddresses {
     private final ClusterNode node;
@@ -89,7 +90,8 @@ final class LocalAddresses {
     }
 
     /**
-     * Normalizes a host, so that different spellings compare as equal. An IPv4-mapped IPv6 address becomes IPv4.
+     * Normalizes a host, so that different spellings compare as equal. An IPv4-mapped IPv6 address
+     * becomes IPv4.
      */
     private static String normal(String host) {
         InetAddress address = NetUtil.createInetAddressFromIpAddressString(host);

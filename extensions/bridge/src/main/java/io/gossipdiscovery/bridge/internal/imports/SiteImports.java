@@ -1,9 +1,9 @@
 package io.gossipdiscovery.bridge.internal.imports;
 
-import io.gossipdiscovery.bridge.internal.link.PollResponse;
 import io.gossipdiscovery.bridge.internal.link.InstanceGroups;
 import io.gossipdiscovery.bridge.internal.link.LinkContext;
 import io.gossipdiscovery.bridge.internal.link.LinkCounters.Count;
+import io.gossipdiscovery.bridge.internal.link.PollResponse;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings.LinkSettings;
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
 import io.gossipdiscovery.catalog.Catalog;
@@ -38,7 +38,8 @@ final class SiteImports {
     private final StandbyCheck standby;
 
     /**
-     * The instances that this node should hold for the site. Another link node may have replaced some of them in the catalog.
+     * The instances that this node should hold for the site. Another link node may have replaced
+     * some of them in the catalog.
      */
     private Map<Instance.Key, Instance> imports = new LinkedHashMap<>();
 
@@ -162,7 +163,8 @@ final class SiteImports {
     }
 
     /**
-     * Holds an instance, or skips it if a bridge's clients have used up the node's capacity meanwhile. The quota is recalculated with the next response.
+     * Holds an instance, or skips it if a bridge's clients have used up the node's capacity
+     * meanwhile. The quota is recalculated with the next response.
      */
     private void holdOrLeaveOut(Instance instance) {
         if (!hold(instance)) {
@@ -179,8 +181,8 @@ final class SiteImports {
 
     /**
      * Releases the imports whose ports this node's checks cannot reach, so that no new node learns
-     * of them. Call it while the link is disconnected. The nodes that know them go on with their own
-     * checks.
+     * of them. Call it while the link is disconnected. The nodes that know them go on with their
+     * own checks.
      */
     void releaseUnreachable() {
         for (Map.Entry<Instance, PortStatus> check : node.catalog().portChecks().entrySet()) {
@@ -211,7 +213,8 @@ final class SiteImports {
     }
 
     /**
-     * Returns the services that another link node imports with different settings. The catalog uses that node's version of them.
+     * Returns the services that another link node imports with different settings. The catalog uses
+     * that node's version of them.
      */
     private List<String> withOtherSettings() {
         return wanted.stream()
@@ -233,7 +236,8 @@ final class SiteImports {
     }
 
     /**
-     * Adds a problem that names some services. The names are taken from the local settings, because the other site could send arbitrary text.
+     * Adds a problem that names some services. The names are taken from the local settings, because
+     * the other site could send arbitrary text.
      */
     private void add(List<String> all, String words, List<String> services) {
         if (services.stream().anyMatch(wanted::contains)) {

@@ -1,6 +1,5 @@
 package io.gossipdiscovery.bridge.internal.imports;
 
-import io.gossipdiscovery.bridge.internal.link.PollResponse;
 import io.gossipdiscovery.bridge.internal.link.InstanceGroups;
 import io.gossipdiscovery.bridge.internal.link.LinkCipher;
 import io.gossipdiscovery.bridge.internal.link.LinkContext;
@@ -9,8 +8,9 @@ import io.gossipdiscovery.bridge.internal.link.LinkKeys;
 import io.gossipdiscovery.bridge.internal.link.LinkNetwork;
 import io.gossipdiscovery.bridge.internal.link.LinkNetwork.Connection;
 import io.gossipdiscovery.bridge.internal.link.LinkNetwork.Target;
-import io.gossipdiscovery.bridge.internal.link.PollRequest;
 import io.gossipdiscovery.bridge.internal.link.PollFailure;
+import io.gossipdiscovery.bridge.internal.link.PollRequest;
+import io.gossipdiscovery.bridge.internal.link.PollResponse;
 import io.gossipdiscovery.model.Subscription;
 
 import org.jspecify.annotations.Nullable;
@@ -43,12 +43,14 @@ final class SitePoller {
     private static final long SLOW_RETRY_MILLIS = 2000;
 
     /**
-     * The number of unanswered polls after which an exporter counts as slow, because more polls would only add to its load.
+     * The number of unanswered polls after which an exporter counts as slow, because more polls
+     * would only add to its load.
      */
     private static final int SLOW_AFTER_POLLS = 3;
 
     /**
-     * How long to keep trying other exporters after a response from one that may be cut off from most of its site.
+     * How long to keep trying other exporters after a response from one that may be cut off from
+     * most of its site.
      */
     private static final long MINORITY_MILLIS = 400;
 
@@ -84,7 +86,8 @@ final class SitePoller {
     private long roundTripMillis;
 
     /**
-     * Since when the responses have come from exporters that cannot reach most of their instances, or null if the last response did not.
+     * Since when the responses have come from exporters that cannot reach most of their instances,
+     * or null if the last response did not.
      */
     private @Nullable Long minoritySinceMillis;
 
@@ -270,7 +273,8 @@ final class SitePoller {
 
         private PollResponse read(byte[] body) throws PollFailure.Found {
             try {
-                PollResponse answer = PollResponse.read(keys.ciphers().theirAnswers().decrypt(body));
+                PollResponse answer =
+                        PollResponse.read(keys.ciphers().theirAnswers().decrypt(body));
                 if (answer.session() != session || answer.number() != poll.number()) {
                     throw new PollFailure.Found(PollFailure.REPLAYED);
                 }
@@ -292,7 +296,8 @@ final class SitePoller {
         }
 
         /**
-         * Applies the changed groups of a response. If a collision of short hashes has hidden a change, the next response contains all groups.
+         * Applies the changed groups of a response. If a collision of short hashes has hidden a
+         * change, the next response contains all groups.
          */
         private void take(PollResponse answer) throws PollFailure.Found {
             try {

@@ -29,7 +29,8 @@ import javax.net.ssl.SSLException;
 /** Does the I/O of a link node with sockets and the JDK's resolver. */
 public final class SocketLinkNetwork implements LinkNetwork, AutoCloseable {
     /**
-     * The maximum number of concurrent DNS lookups, and of concurrent probes. Each URL or link runs at most one.
+     * The maximum number of concurrent DNS lookups, and of concurrent probes. Each URL or link runs
+     * at most one.
      */
     private static final int THREADS = 4;
 

@@ -14,14 +14,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Builds the single instance that represents a service when a site is reached through its ingress. Immutable.
+ * Builds the single instance that represents a service when a site is reached through its ingress.
+ * Immutable.
  */
 public final class Ingress {
     private static final Pattern ADDRESS =
             Pattern.compile("(https?)://(?:\\[([^]]+)]|([^:/]+))(?::([1-9]\\d{0,4}))?/?");
 
     /**
-     * The largest instance count that is exported exactly. Higher counts are rounded down to a power of two.
+     * The largest instance count that is exported exactly. Higher counts are rounded down to a
+     * power of two.
      */
     private static final int MAX_EXACT = 16;
 
@@ -63,7 +65,8 @@ public final class Ingress {
     }
 
     /**
-     * Returns the ingress instance for the given instances, with the attributes that all of them share.
+     * Returns the ingress instance for the given instances, with the attributes that all of them
+     * share.
      *
      * @param site the name of this site
      */
@@ -98,7 +101,8 @@ public final class Ingress {
     }
 
     /**
-     * Rounds a large instance count down so that it rarely changes, because every change is gossiped in all importing sites.
+     * Rounds a large instance count down so that it rarely changes, because every change is
+     * gossiped in all importing sites.
      */
     private static int rounded(int instances) {
         return instances <= MAX_EXACT ? instances : Integer.highestOneBit(instances);

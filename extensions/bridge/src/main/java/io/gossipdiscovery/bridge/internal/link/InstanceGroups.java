@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
 /**
- * All instances that one site exports to another, divided into 64 groups. A short hash for each group finds those that differ, and one long hash confirms that all are equal. Immutable.
+ * All instances that one site exports to another, divided into 64 groups. A short hash for each
+ * group finds those that differ, and one long hash confirms that all are equal. Immutable.
  */
 public final class InstanceGroups {
     public static final int COUNT = 64;
@@ -25,7 +26,8 @@ public final class InstanceGroups {
     public static final int MAX_BYTES = 512 * 1024;
 
     /**
-     * Maximum number of instances in all groups. The exporter leaves out the services that do not fit.
+     * Maximum number of instances in all groups. The exporter leaves out the services that do not
+     * fit.
      */
     public static final int MAX_INSTANCES = 2048;
 
@@ -98,7 +100,8 @@ public final class InstanceGroups {
     }
 
     /**
-     * Returns the groups in which an importer is out of date. If only the overall hash differs, all groups are returned.
+     * Returns the groups in which an importer is out of date. If only the overall hash differs, all
+     * groups are returned.
      */
     public Map<Integer, InstanceGroup> missingIn(PollRequest poll) {
         Map<Integer, InstanceGroup> missing = new TreeMap<>();

@@ -87,7 +87,8 @@ public final class LinkCipher {
     }
 
     /**
-     * Returns whether a message's header names one of this cipher's secrets, in any direction. This is cheap, because nothing is decrypted.
+     * Returns whether a message's header names one of this cipher's secrets, in any direction. This
+     * is cheap, because nothing is decrypted.
      */
     public boolean knowsSecretOf(byte[] message) {
         return message.length >= HEAD_BYTES
@@ -105,7 +106,8 @@ public final class LinkCipher {
     }
 
     /**
-     * Returns whether the bytes may be a link message rather than plain text, which never starts with a control character.
+     * Returns whether the bytes may be a link message rather than plain text, which never starts
+     * with a control character.
      */
     public static boolean isMessage(byte[] bytes) {
         return bytes.length > 0 && bytes[0] > 0 && bytes[0] < '\t';

@@ -45,7 +45,8 @@ public final class LinkKeys {
     }
 
     /**
-     * Reads the keys of all links, and checks that no link uses the key of this cluster or of another link.
+     * Reads the keys of all links, and checks that no link uses the key of this cluster or of
+     * another link.
      */
     public static List<LinkKeys> readAll(SiteSettings config, SecurityConfig cluster) {
 
@@ -149,7 +150,8 @@ public final class LinkKeys {
     }
 
     /**
-     * Decodes the lines of a key file, skipping blank ones. A line that is not valid Base64 yields an empty array.
+     * Decodes the lines of a key file, skipping blank ones. A line that is not valid Base64 yields
+     * an empty array.
      */
     private static List<byte[]> decode(List<String> lines) {
         return lines.stream().filter(it -> !it.isBlank()).map(LinkKeys::decode).toList();

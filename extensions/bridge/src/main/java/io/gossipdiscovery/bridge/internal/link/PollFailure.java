@@ -5,7 +5,8 @@ import io.gossipdiscovery.bridge.internal.http.HttpStatusException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The reasons why a poll can fail. If several addresses fail differently, the reason that is declared first is reported. The messages never contain text received from the network.
+ * The reasons why a poll can fail. If several addresses fail differently, the reason that is
+ * declared first is reported. The messages never contain text received from the network.
  */
 public enum PollFailure {
     OTHER_NAMES(
@@ -45,7 +46,8 @@ public enum PollFailure {
     }
 
     /**
-     * Creates a reason with the HTTP status and body that signal it. Both are part of the protocol and reveal no site name.
+     * Creates a reason with the HTTP status and body that signal it. Both are part of the protocol
+     * and reveal no site name.
      */
     PollFailure(int status, String body, String words) {
         this.status = status;

@@ -39,7 +39,8 @@ public record PollRequest(
     }
 
     /**
-     * Decodes a request, ignoring trailing bytes. Throws an {@link IllegalArgumentException} if it is invalid.
+     * Decodes a request, ignoring trailing bytes. Throws an {@link IllegalArgumentException} if it
+     * is invalid.
      */
     public static PollRequest read(byte[] bytes) {
         return MessageFields.read(

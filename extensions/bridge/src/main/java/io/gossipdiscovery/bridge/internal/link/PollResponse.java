@@ -42,7 +42,8 @@ public record PollResponse(
     }
 
     /**
-     * Decodes a response, ignoring trailing bytes. Throws an {@link IllegalArgumentException} if it is invalid.
+     * Decodes a response, ignoring trailing bytes. Throws an {@link IllegalArgumentException} if it
+     * is invalid.
      */
     public static PollResponse read(byte[] bytes) {
         return MessageFields.read(

@@ -34,7 +34,8 @@ public final class SharedMetadata {
     private SharedMetadata() {}
 
     /**
-     * Returns a copy of the metadata without the entries that could affect more than the calls to this instance.
+     * Returns a copy of the metadata without the entries that could affect more than the calls to
+     * this instance.
      */
     public static Map<String, String> of(Map<String, String> metadata) {
         Map<String, String> shared = new HashMap<>(metadata);

@@ -49,7 +49,8 @@ public record SiteSettings(
             List.of("site", "url", "key-file", "export", "import", "failover");
 
     /**
-     * Maximum number of services in the imports or the failover setting, so that both lists fit into one poll.
+     * Maximum number of services in the imports or the failover setting, so that both lists fit
+     * into one poll.
      */
     private static final int MAX_SERVICES = PollRequest.MAX_SERVICES / 2;
 

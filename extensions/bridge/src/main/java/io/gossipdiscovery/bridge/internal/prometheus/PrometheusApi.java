@@ -3,9 +3,9 @@ package io.gossipdiscovery.bridge.internal.prometheus;
 import com.google.gson.Gson;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.bridge.internal.http.RequestHandler;
 import io.gossipdiscovery.bridge.internal.http.HttpStatusException;
 import io.gossipdiscovery.bridge.internal.http.Request;
+import io.gossipdiscovery.bridge.internal.http.RequestHandler;
 import io.gossipdiscovery.bridge.internal.http.Response;
 import io.gossipdiscovery.internal.shared.node.PrometheusTargets;
 

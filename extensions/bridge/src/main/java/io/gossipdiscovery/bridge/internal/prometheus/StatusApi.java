@@ -4,12 +4,12 @@ import com.google.gson.JsonObject;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.config.Api;
-import io.gossipdiscovery.bridge.internal.http.RequestHandler;
 import io.gossipdiscovery.bridge.internal.http.HttpStatusException;
 import io.gossipdiscovery.bridge.internal.http.Request;
+import io.gossipdiscovery.bridge.internal.http.RequestHandler;
 import io.gossipdiscovery.bridge.internal.http.Response;
-import io.gossipdiscovery.bridge.internal.registry.InstanceQuota;
 import io.gossipdiscovery.bridge.internal.registry.ClusterRegistrations;
+import io.gossipdiscovery.bridge.internal.registry.InstanceQuota;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
 import io.gossipdiscovery.catalog.Site;
@@ -54,7 +54,9 @@ public record StatusApi(
     }
 
     /**
-     * Answers a health check, which needs no token. The bridge reports healthy before it knows all Eureka clients, because a load balancer would otherwise withhold the heartbeats from which it learns of them.
+     * Answers a health check, which needs no token. The bridge reports healthy before it knows all
+     * Eureka clients, because a load balancer would otherwise withhold the heartbeats from which it
+     * learns of them.
      */
     private Response health(boolean isLiveness) {
         Diagnostics diagnostics = context.node().diagnostics();
@@ -75,7 +77,8 @@ public record StatusApi(
     }
 
     /**
-     * Returns whether the bridge or its node can be used without authentication. The DNS port is ignored, because it does not support tokens.
+     * Returns whether the bridge or its node can be used without authentication. The DNS port is
+     * ignored, because it does not support tokens.
      */
     private boolean isUnprotected() {
         return context.config().open().stream().anyMatch(it -> it != Api.DNS)

@@ -3,7 +3,8 @@ package io.gossipdiscovery.bridge.internal.readiness;
 import java.time.Duration;
 
 /**
- * The facts that decide whether a bridge may list the services. An incomplete list would replace a client's complete one, whereas an error makes the client keep it.
+ * The facts that decide whether a bridge may list the services. An incomplete list would replace a
+ * client's complete one, whereas an error makes the client keep it.
  *
  * @param isJoining whether the node is still learning the members
  * @param lacksPeers whether the node has seeds, and does not know the cluster behind them
@@ -21,7 +22,8 @@ record Readiness(
         boolean isEmpty) {
 
     /**
-     * The maximum wait for Eureka clients after startup. It is enough for each client to send a heartbeat, be told to register again, and do so.
+     * The maximum wait for Eureka clients after startup. It is enough for each client to send a
+     * heartbeat, be told to register again, and do so.
      */
     static final Duration MAX_WAIT = Duration.ofSeconds(40);
 

@@ -25,7 +25,9 @@ import java.util.zip.CRC32;
 /** Collects the facts for {@link Readiness}. A bridge that is ready stays so. Thread-safe. */
 public final class ReadinessTracker {
     /**
-     * The name of the question that asks other bridges whether this one is up to date. It carries a hash of the registrations that this bridge knows. A bridge answers YES if it is ready and has the same hash.
+     * The name of the question that asks other bridges whether this one is up to date. It carries a
+     * hash of the registrations that this bridge knows. A bridge answers YES if it is ready and has
+     * the same hash.
      */
     private static final String QUESTION = "gossip.bridge.ready";
 
@@ -33,7 +35,8 @@ public final class ReadinessTracker {
     private static final byte[] NO = {0};
 
     /**
-     * The initial delay between two questions to other bridges. It doubles after each one, up to a maximum.
+     * The initial delay between two questions to other bridges. It doubles after each one, up to a
+     * maximum.
      */
     private static final long MIN_WAIT_MILLIS = 50;
 
@@ -74,7 +77,9 @@ public final class ReadinessTracker {
         return isReady;
     }
 
-    /** Throws a {@link HttpStatusException} that says how long to wait, unless the bridge is ready. */
+    /**
+     * Throws a {@link HttpStatusException} that says how long to wait, unless the bridge is ready.
+     */
     public void checkReady() {
         if (!isReady()) {
             throw new HttpStatusException(503, facts().explain(age()));
@@ -125,7 +130,8 @@ public final class ReadinessTracker {
     }
 
     /**
-     * Returns a hash of the known registrations. It includes orphans, which a new node learns of only after another bridge has taken them over.
+     * Returns a hash of the known registrations. It includes orphans, which a new node learns of
+     * only after another bridge has taken them over.
      */
     private byte[] hash() {
         long sum = 0;

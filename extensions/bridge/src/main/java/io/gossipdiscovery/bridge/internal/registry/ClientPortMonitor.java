@@ -32,7 +32,8 @@ public final class ClientPortMonitor {
     private static final int MAX_RUNNING = 256;
 
     /**
-     * The delays within a series of quick probes. Several are needed, because a process that was just killed may still accept the first one.
+     * The delays within a series of quick probes. Several are needed, because a process that was
+     * just killed may still accept the first one.
      */
     private static final long[] SERIES_MILLIS = {0, 50, 150};
 
@@ -126,7 +127,8 @@ public final class ClientPortMonitor {
     }
 
     /**
-     * Probes the clients that were using a connection which has just closed, because they may have stopped.
+     * Probes the clients that were using a connection which has just closed, because they may have
+     * stopped.
      */
     public void closed(Object connection) {
         for (Target target : Objects.requireNonNull(byConnection.remove(connection))) {

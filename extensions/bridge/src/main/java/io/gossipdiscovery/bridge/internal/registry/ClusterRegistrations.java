@@ -21,7 +21,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Gives the {@link Registry} a view of the registrations at other bridges and of the cluster's members. Not thread-safe.
+ * Gives the {@link Registry} a view of the registrations at other bridges and of the cluster's
+ * members. Not thread-safe.
  */
 public final class ClusterRegistrations {
     /** The threshold of self-preservation, which is the same as Eureka's. */
@@ -107,7 +108,8 @@ public final class ClusterRegistrations {
     }
 
     /**
-     * Finds a client's entry in the catalog. An index keeps this fast, because the registry calls it for every lease.
+     * Finds a client's entry in the catalog. An index keeps this fast, because the registry calls
+     * it for every lease.
      */
     Optional<CatalogEntry> client(Instance.Key key) {
         Catalog catalog = node.catalog();
@@ -120,7 +122,8 @@ public final class ClusterRegistrations {
     }
 
     /**
-     * Returns whether so many clients have missed their heartbeats at all bridges that the network is the likely cause. One overdue client is never enough.
+     * Returns whether so many clients have missed their heartbeats at all bridges that the network
+     * is the likely cause. One overdue client is never enough.
      */
     boolean lacksManyHeartbeats() {
         List<Holding> leases =
@@ -164,7 +167,8 @@ public final class ClusterRegistrations {
     }
 
     /**
-     * Returns the instance that a Eureka client has also registered as a cluster member, or null if there is none.
+     * Returns the instance that a Eureka client has also registered as a cluster member, or null if
+     * there is none.
      */
     @Nullable Instance memberInstanceOf(Lease lease) {
         for (CatalogEntry entry : node.catalog().all(lease.instance().service())) {

@@ -14,7 +14,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Warns if an application is registered through both Eureka and gossip, and the gossip registration, which takes precedence, lacks a VIP, metadata or a status. Not thread-safe.
+ * Warns if an application is registered through both Eureka and gossip, and the gossip
+ * registration, which takes precedence, lacks a VIP, metadata or a status. Not thread-safe.
  */
 public final class DoubleRegistrationWarnings {
     /** Maximum number of warnings. Further cases are not logged. */
@@ -33,7 +34,8 @@ public final class DoubleRegistrationWarnings {
     }
 
     /**
-     * Logs what a client's gossip registration lacks compared with its Eureka registration, once for each service and difference.
+     * Logs what a client's gossip registration lacks compared with its Eureka registration, once
+     * for each service and difference.
      */
     public void check(EurekaRegistration client) {
         Instance member = cluster.memberInstanceOf(new Lease(client, client.instance()));

@@ -7,7 +7,9 @@ import io.gossipdiscovery.model.Instance;
 import java.util.Map;
 
 /**
- * The fields of a Eureka registration that {@link Instance} has no place for. Values are strings, and an empty string means absent. Only values that differ from the defaults of Spring's Eureka client are stored.
+ * The fields of a Eureka registration that {@link Instance} has no place for. Values are strings,
+ * and an empty string means absent. Only values that differ from the defaults of Spring's Eureka
+ * client are stored.
  */
 public enum EurekaField {
     IP("ip"),

@@ -25,7 +25,8 @@ import java.util.stream.Stream;
  */
 public record EurekaRegistration(Instance instance, Map<EurekaField, String> fields) {
     /**
-     * The metadata that marks a held instance as a client of Eureka's API. Its value contains the fields that differ from their defaults, such as {@code ip=10.0.0.7 t=1767225600000}.
+     * The metadata that marks a held instance as a client of Eureka's API. Its value contains the
+     * fields that differ from their defaults, such as {@code ip=10.0.0.7 t=1767225600000}.
      */
     public static final String MARK = Instances.EUREKA_METADATA;
 
@@ -54,7 +55,8 @@ public record EurekaRegistration(Instance instance, Map<EurekaField, String> fie
     }
 
     /**
-     * Reverses {@link #pack}. An instance that was not registered through Eureka gets default values. Never throws.
+     * Reverses {@link #pack}. An instance that was not registered through Eureka gets default
+     * values. Never throws.
      */
     public static EurekaRegistration unpack(Instance packed) {
         Map<String, String> metadata = new HashMap<>(packed.metadata());
@@ -110,7 +112,8 @@ public record EurekaRegistration(Instance instance, Map<EurekaField, String> fie
     }
 
     /**
-     * Returns a copy in which each IP address or URL that the node would not accept is replaced by its default. The defaults point to the instance's own host, which is already validated.
+     * Returns a copy in which each IP address or URL that the node would not accept is replaced by
+     * its default. The defaults point to the instance's own host, which is already validated.
      */
     public EurekaRegistration withAllowedAddresses(Address node) {
         Map<EurekaField, String> allowed = new EnumMap<>(EurekaField.class);
@@ -145,7 +148,8 @@ public record EurekaRegistration(Instance instance, Map<EurekaField, String> fie
     }
 
     /**
-     * Returns whether this registration comes from the same address as another one, and is more recent.
+     * Returns whether this registration comes from the same address as another one, and is more
+     * recent.
      */
     boolean isNewerThan(EurekaRegistration other) {
         return other.number(EurekaField.DIRTY) != 0

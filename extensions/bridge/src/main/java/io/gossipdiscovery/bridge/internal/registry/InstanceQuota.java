@@ -84,7 +84,8 @@ public final class InstanceQuota {
     }
 
     /**
-     * Returns a party whose quota has no room for another instance like its existing ones. Links are skipped, because they report this themselves.
+     * Returns a party whose quota has no room for another instance like its existing ones. Links
+     * are skipped, because they report this themselves.
      */
     Optional<String> fullParty(Collection<Instance> instances) {
         Map<String, Double> usage = usage(instances);

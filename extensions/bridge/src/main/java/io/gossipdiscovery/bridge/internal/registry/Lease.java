@@ -14,7 +14,8 @@ public final class Lease {
     static final long MAX_SECONDS = 3600;
 
     /**
-     * How long a client that was also a member stays unlisted after its node has gone, which gives it time to finish shutting down.
+     * How long a client that was also a member stays unlisted after its node has gone, which gives
+     * it time to finish shutting down.
      */
     static final long STOP_SECONDS = 30;
 
@@ -33,12 +34,14 @@ public final class Lease {
     @Nullable Holding holding;
 
     /**
-     * Whether the instance stays unlisted until the client makes contact or a probe succeeds. The lease is kept, so that a status override survives a restart of the client.
+     * Whether the instance stays unlisted until the client makes contact or a probe succeeds. The
+     * lease is kept, so that a status override survives a restart of the client.
      */
     boolean isDormant;
 
     /**
-     * Whether the client is known only from the list of an old Eureka server, and has not contacted this bridge.
+     * Whether the client is known only from the list of an old Eureka server, and has not contacted
+     * this bridge.
      */
     boolean isOnlyCopied;
 
@@ -107,7 +110,8 @@ public final class Lease {
     }
 
     /**
-     * Extends an overdue lease by another lease duration, so that the client has time to renew it after the fault ends.
+     * Extends an overdue lease by another lease duration, so that the client has time to renew it
+     * after the fault ends.
      */
     void preserve(long now) {
         preservedSeconds = now + durationSeconds;
@@ -127,7 +131,8 @@ public final class Lease {
     }
 
     /**
-     * Returns whether the lease has expired. As in a Eureka server, that takes twice the lease duration.
+     * Returns whether the lease has expired. As in a Eureka server, that takes twice the lease
+     * duration.
      */
     boolean hasRunOut(long now) {
         // Add one second, because the lease clock is rounded down.
@@ -187,7 +192,8 @@ public final class Lease {
     }
 
     /**
-     * Returns whether another instance has the same address. The IP address is compared too, because instances behind a proxy share its host name.
+     * Returns whether another instance has the same address. The IP address is compared too,
+     * because instances behind a proxy share its host name.
      */
     boolean hasAddressOf(Instance other) {
         return other.port() == packed.port()

@@ -7,7 +7,8 @@ import java.util.concurrent.TimeUnit;
  */
 final class LeaseClock {
     /**
-     * The maximum time by which one tick advances the clock. A longer gap means that the process was paused.
+     * The maximum time by which one tick advances the clock. A longer gap means that the process
+     * was paused.
      */
     private static final long MAX_STEP_NANOS = TimeUnit.SECONDS.toNanos(1);
 

@@ -40,7 +40,8 @@ final class PortProbeEvaluator {
     }
 
     /**
-     * Records the result of a probe, and returns the leases whose ports are now confirmed to have failed.
+     * Records the result of a probe, and returns the leases whose ports are now confirmed to have
+     * failed.
      */
     List<Lease> probed(Lease lease, Result result, long nowNanos) {
         PortState port = lease.port;
@@ -103,7 +104,8 @@ final class PortProbeEvaluator {
     }
 
     /**
-     * Returns whether so many ports fail that the bridge assumes a fault in its own network and ignores the failures.
+     * Returns whether so many ports fail that the bridge assumes a fault in its own network and
+     * ignores the failures.
      */
     boolean suspectsItself() {
         return suspectsItself && leases.stream().anyMatch(it -> it.port.isFailing());

@@ -8,15 +8,16 @@ import org.jspecify.annotations.Nullable;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What the probes of one client's port have shown. {@link PortProbeEvaluator} decides whether to believe
- * a failure.
+ * What the probes of one client's port have shown. {@link PortProbeEvaluator} decides whether to
+ * believe a failure.
  *
  * <p>A failure counts only after a probe has worked. The bridge may be unable to reach a client
  * that callers reach, and Spring registers a moment before its web server listens.
  */
 final class PortState {
     /**
-     * If a client's port starts refusing within this time of its connection closing, its process is assumed to have stopped.
+     * If a client's port starts refusing within this time of its connection closing, its process is
+     * assumed to have stopped.
      */
     private static final long SAME_MOMENT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -30,14 +31,16 @@ final class PortState {
     Verdict verdict = Verdict.NONE;
 
     /**
-     * The value of the evaluator's failure counter when this port last accepted a connection. It shows whether the port has worked since another one began to fail.
+     * The value of the evaluator's failure counter when this port last accepted a connection. It
+     * shows whether the port has worked since another one began to fail.
      */
     long acceptedAfter;
 
     private boolean hasWorked;
 
     /**
-     * Whether failed probes count even though none has succeeded yet. This is reset when the client makes contact.
+     * Whether failed probes count even though none has succeeded yet. This is reset when the client
+     * makes contact.
      */
     private boolean isExpectedOpen;
 
@@ -45,7 +48,8 @@ final class PortState {
     private @Nullable Result failure;
 
     /**
-     * The number of consecutive failed probes that cannot be attributed to the bridge's own network.
+     * The number of consecutive failed probes that cannot be attributed to the bridge's own
+     * network.
      */
     private int failures;
 
@@ -83,7 +87,8 @@ final class PortState {
     }
 
     /**
-     * Records that the client was taken over from a stopped bridge. It is not just starting, so its port should already be open.
+     * Records that the client was taken over from a stopped bridge. It is not just starting, so its
+     * port should already be open.
      */
     void expectOpen() {
         isExpectedOpen = true;
@@ -121,7 +126,8 @@ final class PortState {
     }
 
     /**
-     * Records a heartbeat. This clears a confirmed failure, and further failures are ignored until a probe has succeeded again.
+     * Records a heartbeat. This clears a confirmed failure, and further failures are ignored until
+     * a probe has succeeded again.
      */
     void heard() {
         disconnectedNanos = null;

@@ -36,9 +36,12 @@ import java.util.stream.Stream;
  * does no I/O and is not thread-safe.
  *
  * <p>Bridges share only the catalog. Each has a lease of its own for the clients that talk to it,
- * and says in the {@link Holding} of its copy what it knows. The most favorable state wins. Missing heartbeats or failed probes at one bridge therefore make an instance at worst a last resort, which each node then checks for itself. Only an explicit request removes it from all bridges.
+ * and says in the {@link Holding} of its copy what it knows. The most favorable state wins. Missing
+ * heartbeats or failed probes at one bridge therefore make an instance at worst a last resort,
+ * which each node then checks for itself. Only an explicit request removes it from all bridges.
  *
- * <p>If the node cannot hold an instance, a method throws a {@link HttpStatusException} and changes nothing.
+ * <p>If the node cannot hold an instance, a method throws a {@link HttpStatusException} and changes
+ * nothing.
  */
 public final class Registry {
 
@@ -53,15 +56,18 @@ public final class Registry {
     private final Map<Instance.Key, Lease> leases = new LinkedHashMap<>();
 
     /**
-     * The keys of instances that were recently withdrawn because another instance registered at their address.
+     * The keys of instances that were recently withdrawn because another instance registered at
+     * their address.
      */
     private final Set<Instance.Key> replaced =
             Collections.newSetFromMap(new LruMap<>(InstanceQuota.TOTAL));
 
     /**
-     * Limits the leases whose instances are not announced. At the limit, one is dropped, and its client has to register again.
+     * Limits the leases whose instances are not announced. At the limit, one is dropped, and its
+     * client has to register again.
      */
-    private final FairLimit<Instance.Key> unlisted = new FairLimit<>(InstanceQuota.TOTAL, this::forget);
+    private final FairLimit<Instance.Key> unlisted =
+            new FairLimit<>(InstanceQuota.TOTAL, this::forget);
 
     private final InstanceQuota capacity = new InstanceQuota();
 
@@ -211,7 +217,10 @@ public final class Registry {
         return capacity.fullParty(ClusterRegistrations.withClients(node));
     }
 
-    /** Throws a {@link HttpStatusException} if a registration would make its party grow beyond its share. */
+    /**
+     * Throws a {@link HttpStatusException} if a registration would make its party grow beyond its
+     * share.
+     */
     public void requireRoom(EurekaRegistration registration) {
         Instance next = registration.pack();
         String party = InstanceQuota.partyOf(next);
@@ -263,7 +272,8 @@ public final class Registry {
     }
 
     /**
-     * Returns a registration that is not in the catalog, either because the client is listed as a member or because it has only just registered.
+     * Returns a registration that is not in the catalog, either because the client is listed as a
+     * member or because it has only just registered.
      */
     public @Nullable EurekaRegistration findUnlisted(Instance.Key key) {
         boolean isNew = node.held().get(key).isPresent() && cluster.client(key).isEmpty();
@@ -368,7 +378,8 @@ public final class Registry {
     }
 
     /**
-     * Returns whether a lease should be removed. Expiry alone is enough only if the bridge has no other way to check the client.
+     * Returns whether a lease should be removed. Expiry alone is enough only if the bridge has no
+     * other way to check the client.
      */
     private boolean hasEnded(Lease lease) {
         long now = clock.seconds();
@@ -391,7 +402,8 @@ public final class Registry {
     }
 
     /**
-     * Announces a lease's new state after a timeout or a probe, unless another bridge has a newer registration.
+     * Announces a lease's new state after a timeout or a probe, unless another bridge has a newer
+     * registration.
      */
     private void follow(Lease lease) {
         if (lease.holding == lease.wanted(clock.seconds()) || !isCurrent(lease)) {
@@ -451,7 +463,8 @@ public final class Registry {
     }
 
     /**
-     * Returns a human-readable reason why the bridge is in self-preservation, or empty if it is not.
+     * Returns a human-readable reason why the bridge is in self-preservation, or empty if it is
+     * not.
      */
     public Optional<String> suspicion() {
         if (verdicts.suspectsItself()) {
@@ -576,7 +589,9 @@ public final class Registry {
     }
 
     /**
-     * Withdraws other instances at the same address, which are left over from a restart with a new id. Each is withdrawn only once: if it registers again, it is really running, and the two must not keep removing each other.
+     * Withdraws other instances at the same address, which are left over from a restart with a new
+     * id. Each is withdrawn only once: if it registers again, it is really running, and the two
+     * must not keep removing each other.
      */
     private void replaceOthersAtAddress(Lease lease) {
         Instance next = lease.instance();

@@ -71,7 +71,8 @@ public final class SocketConnector implements ClientPortMonitor.Connector {
     }
 
     /**
-     * Classifies a failed connection. Netty's timeout exception needs special care, because it extends the one for a refused connection.
+     * Classifies a failed connection. Netty's timeout exception needs special care, because it
+     * extends the one for a refused connection.
      */
     static Result failure(Throwable cause) {
         return cause instanceof ConnectTimeoutException ? Result.NO_REPLY : Result.ofFailure(cause);

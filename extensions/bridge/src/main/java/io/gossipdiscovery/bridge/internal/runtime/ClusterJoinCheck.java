@@ -3,7 +3,9 @@ package io.gossipdiscovery.bridge.internal.runtime;
 import io.gossipdiscovery.GossipDiscovery;
 
 /**
- * Decides whether a bridge has found its cluster, and may therefore answer that a service does not exist. While a seed is missing and no application has been seen, it may know only other bridges. It then answers with an error, so that clients keep their addresses. Thread-safe.
+ * Decides whether a bridge has found its cluster, and may therefore answer that a service does not
+ * exist. While a seed is missing and no application has been seen, it may know only other bridges.
+ * It then answers with an error, so that clients keep their addresses. Thread-safe.
  */
 public final class ClusterJoinCheck {
 

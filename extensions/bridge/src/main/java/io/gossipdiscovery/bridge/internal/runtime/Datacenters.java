@@ -16,7 +16,8 @@ public final class Datacenters {
     private List<String> others = List.of();
 
     /**
-     * The name of this site. It is remembered after all link nodes have stopped, because clients still ask for it.
+     * The name of this site. It is remembered after all link nodes have stopped, because clients
+     * still ask for it.
      */
     private Optional<String> home = Optional.empty();
 

@@ -26,7 +26,9 @@ import java.util.function.Consumer;
 /** Opens the ports of a bridge. They close with its event loop. Do not call it on that loop. */
 public final class ServerPorts {
     /**
-     * The maximum number of connections accepted in one event loop iteration. It is high enough to keep the kernel's queue short, which is not fair between clients. It is below the limit for unauthenticated connections, so each one is read before newer ones can evict it.
+     * The maximum number of connections accepted in one event loop iteration. It is high enough to
+     * keep the kernel's queue short, which is not fair between clients. It is below the limit for
+     * unauthenticated connections, so each one is read before newer ones can evict it.
      */
     private static final int ACCEPTS_AT_ONCE = 128;
 
@@ -117,7 +119,8 @@ public final class ServerPorts {
     }
 
     /**
-     * Waits until the port of any server is open, and returns its address. The error message names the server and its setting.
+     * Waits until the port of any server is open, and returns its address. The error message names
+     * the server and its setting.
      */
     public static InetSocketAddress await(
             String server, String setting, InetSocketAddress address, ChannelFuture bind) {

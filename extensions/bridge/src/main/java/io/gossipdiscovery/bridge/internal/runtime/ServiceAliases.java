@@ -14,7 +14,9 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Tracks the aliases of services, which are Consul tags or Eureka VIP addresses. An instance of another site inherits the aliases that all local instances share, even after the last of them has stopped. Not thread-safe.
+ * Tracks the aliases of services, which are Consul tags or Eureka VIP addresses. An instance of
+ * another site inherits the aliases that all local instances share, even after the last of them has
+ * stopped. Not thread-safe.
  */
 public final class ServiceAliases {
     /** Maximum number of services. At the limit, the one that was not used lately is forgotten. */
@@ -63,8 +65,8 @@ public final class ServiceAliases {
     }
 
     /**
-     * Returns the aliases of an instance. An import has none if the client has asked for a
-     * name such as {@code orders--west}.
+     * Returns the aliases of an instance. An import has none if the client has asked for a name
+     * such as {@code orders--west}.
      */
     public List<String> of(String askedName, CatalogEntry entry) {
         if (entry.site().isEmpty()) {

@@ -30,7 +30,8 @@ public final class ThreadFailureGuard {
     }
 
     /**
-     * Reports a failure and leaves the reaction to the hosting process. An agent, for example, exits after a fatal error.
+     * Reports a failure and leaves the reaction to the hosting process. An agent, for example,
+     * exits after a fatal error.
      */
     private static void report(Throwable failure) {
         Thread thread = Thread.currentThread();

@@ -163,7 +163,8 @@ class BlockingQueryTest {
     @Test
     void fiveThousandQueriesWaitWithoutThreadsAndShareOneAnswer() throws Exception {
         assumeTrue(
-                ConnectionQuotas.Limits.standard().connections() > 6000, "needs more file descriptors");
+                ConnectionQuotas.Limits.standard().connections() > 6000,
+                "needs more file descriptors");
         long index = index(bridge.get(ORDERS));
         Set<Thread> before = Thread.getAllStackTraces().keySet();
         List<Socket> sockets = new ArrayList<>();

@@ -219,7 +219,8 @@ class EurekaApiTest {
         JsonObject huge = ONE.deepCopy();
         huge.addProperty("padding", "x".repeat(1 << 20));
 
-        assertThatThrownBy(new EurekaServerClient(oldServer(huge))::read).hasMessageContaining("256 KiB");
+        assertThatThrownBy(new EurekaServerClient(oldServer(huge))::read)
+                .hasMessageContaining("256 KiB");
     }
 
     @Test

@@ -31,7 +31,10 @@ class RegistrationReaderTest {
     }
 
     private static JsonObject write(Instance packed) {
-        byte[] body = new EurekaResponseWriter(true, false).instance(EurekaRegistration.unpack(packed)).body();
+        byte[] body =
+                new EurekaResponseWriter(true, false)
+                        .instance(EurekaRegistration.unpack(packed))
+                        .body();
         return JsonParser.parseString(new String(body, StandardCharsets.UTF_8))
                 .getAsJsonObject()
                 .getAsJsonObject("instance");

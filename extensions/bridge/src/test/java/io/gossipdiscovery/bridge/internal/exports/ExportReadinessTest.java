@@ -28,8 +28,7 @@ class ExportReadinessTest {
         try (GossipDiscovery fresh = start(2);
                 GossipDiscovery link = start(1, "10.0.0.2:7946", "10.0.0.3:7946")) {
             await().until(() -> link.diagnostics().hasView() && !link.diagnostics().isJoining());
-            ExportReadiness knowledge =
-                    new ExportReadiness(ClusterNode.of(link), List.of("stock"));
+            ExportReadiness knowledge = new ExportReadiness(ClusterNode.of(link), List.of("stock"));
 
             assertThat(knowledge.isReady(0)).isFalse();
 
@@ -52,8 +51,7 @@ class ExportReadinessTest {
         try (GossipDiscovery fresh = start(2);
                 GossipDiscovery link = start(1, "10.0.0.2:7946")) {
             link.held().announce(toEu);
-            ExportReadiness knowledge =
-                    new ExportReadiness(ClusterNode.of(link), List.of("stock"));
+            ExportReadiness knowledge = new ExportReadiness(ClusterNode.of(link), List.of("stock"));
             await().until(() -> knowledge.isReady(0));
 
             fresh.held().announce(toEu);

@@ -29,7 +29,8 @@ class AccessCheckTest {
                                         "short read\na-long-token-0123456789 read")));
         for (int i = 0; i < 20; i++) {
             assertThat(check.mustDelay(with("wrong"), 0)).isFalse();
-            assertThatThrownBy(() -> check.admit(with("wrong"), 0)).isInstanceOf(HttpStatusException.class);
+            assertThatThrownBy(() -> check.admit(with("wrong"), 0))
+                    .isInstanceOf(HttpStatusException.class);
         }
 
         assertThat(check.mustDelay(with("wrong"), 0)).isTrue();

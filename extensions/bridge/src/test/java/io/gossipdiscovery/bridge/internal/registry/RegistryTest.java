@@ -471,7 +471,8 @@ class RegistryTest {
                             }
                         })
                 .isInstanceOfSatisfying(
-                        HttpStatusException.class, it -> assertThat(it.response().status()).isEqualTo(503));
+                        HttpStatusException.class,
+                        it -> assertThat(it.response().status()).isEqualTo(503));
         int count = a.held().size();
         assertThat(a.registry.renew(client("i" + count, 0).key(), 0)).isNotNull();
         assertThat(a.registry.renew(client("i" + (count + 1), 0).key(), 0)).isNull();

@@ -39,7 +39,8 @@ abstract class ClusterCommand implements Callable<Integer> {
         private static final int MAX_NAMES = 5;
 
         /**
-         * Returns a copy with a line for each problem. If there is any, the command's check counts as failed.
+         * Returns a copy with a line for each problem. If there is any, the command's check counts
+         * as failed.
          */
         Answer with(List<Problem> problems) {
             List<String> lines = new ArrayList<>(text);

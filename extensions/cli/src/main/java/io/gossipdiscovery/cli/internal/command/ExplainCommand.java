@@ -115,16 +115,25 @@ final class ExplainCommand extends ClusterCommand {
         Address address = ended.node().address();
         List<String> text = new ArrayList<>();
         text.add(
-                "%s (%s) %s".formatted(ended.instance().name(), address, RecentlyEndedInstances.how(ended)));
+                "%s (%s) %s"
+                        .formatted(
+                                ended.instance().name(),
+                                address,
+                                RecentlyEndedInstances.how(ended)));
         view.find(address.toString())
                 .filter(it -> it.status().isLive() && it.id().address().equals(address))
                 .ifPresent(it -> text.add(it.name() + " has its address now"));
         Map<Address, Optional<MemberDetails>> reports =
                 new TreeMap<>(reports(cluster, view, address));
-        reports.replaceAll((node, report) -> report.map(it -> RecentlyEndedInstances.only(ended, it)));
+        reports.replaceAll(
+                (node, report) -> report.map(it -> RecentlyEndedInstances.only(ended, it)));
         Table table = new Table("node", "status", "history");
         reports.forEach(
-                (node, it) -> table.add(node.toString(), RecentlyEndedInstances.status(ended), history(it)));
+                (node, it) ->
+                        table.add(
+                                node.toString(),
+                                RecentlyEndedInstances.status(ended),
+                                history(it)));
         text.addAll(longestHistory(reports).orElse(List.of()));
         return new Answer(false, table.data(), text);
     }

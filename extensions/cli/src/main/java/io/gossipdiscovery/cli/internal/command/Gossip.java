@@ -171,7 +171,8 @@ public final class Gossip implements Callable<Integer>, SharedOptions {
     }
 
     /**
-     * Escapes {@code @file} arguments after {@code --}, so that picocli passes them on instead of expanding them.
+     * Escapes {@code @file} arguments after {@code --}, so that picocli passes them on instead of
+     * expanding them.
      */
     private static String[] withoutFilesAfterOptions(String[] arguments) {
         String[] escaped = arguments.clone();
@@ -254,7 +255,8 @@ public final class Gossip implements Callable<Integer>, SharedOptions {
     }
 
     /**
-     * Formats an answer as single-line JSON or as text. Both are escaped, because they contain untrusted strings from the nodes.
+     * Formats an answer as single-line JSON or as text. Both are escaped, because they contain
+     * untrusted strings from the nodes.
      */
     String format(Answer answer) {
         return isJson

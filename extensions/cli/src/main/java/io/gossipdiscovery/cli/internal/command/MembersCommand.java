@@ -59,7 +59,8 @@ final class MembersCommand extends ClusterCommand {
     }
 
     /**
-     * Returns the names of a member's instances. A node deregisters them before it leaves, so the recently ended instances are consulted too.
+     * Returns the names of a member's instances. A node deregisters them before it leaves, so the
+     * recently ended instances are consulted too.
      */
     private static List<String> names(
             Member member, RecentlyEndedInstances recentlyEnded, List<Site> sites) {

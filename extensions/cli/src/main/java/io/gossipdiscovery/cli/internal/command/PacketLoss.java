@@ -24,7 +24,8 @@ final class PacketLoss {
     record Pair(String from, String to) {}
 
     /**
-     * For each pair of nodes with packet loss, the pair itself followed by the larger groups that contain it.
+     * For each pair of nodes with packet loss, the pair itself followed by the larger groups that
+     * contain it.
      */
     private final List<List<Pair>> lost = new ArrayList<>();
 

@@ -34,7 +34,10 @@ final class ServiceExplanation {
     private final List<Instance> unreachable;
 
     ServiceExplanation(
-            ClusterClient cluster, ClusterView view, RecentlyEndedInstances recentlyEnded, String service)
+            ClusterClient cluster,
+            ClusterView view,
+            RecentlyEndedInstances recentlyEnded,
+            String service)
             throws InterruptedException {
         this.service = service;
         this.view = view;

@@ -38,7 +38,10 @@ final class ServicesCommand extends ClusterCommand {
 
     /** The problems that make the list of all services incomplete or doubtful. */
     private static final Set<ProblemKind> PROBLEMS =
-            Set.of(ProblemKind.LAST_RESORT, ProblemKind.BRIDGE_SELF_PRESERVATION, ProblemKind.BRIDGE_FULL);
+            Set.of(
+                    ProblemKind.LAST_RESORT,
+                    ProblemKind.BRIDGE_SELF_PRESERVATION,
+                    ProblemKind.BRIDGE_FULL);
 
     @Parameters(arity = "0..1", paramLabel = "SERVICE", description = "List only this one")
     private String service = "";

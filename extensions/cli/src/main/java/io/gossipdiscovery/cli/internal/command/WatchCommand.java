@@ -21,7 +21,8 @@ import java.util.concurrent.Callable;
                 "Prints each change of a node, instance or site, until you stop it with Ctrl+C.")
 final class WatchCommand implements Callable<Integer> {
     /**
-     * An explicit time format, because {@code LocalTime.toString} omits the seconds if they are zero.
+     * An explicit time format, because {@code LocalTime.toString} omits the seconds if they are
+     * zero.
      */
     static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
 

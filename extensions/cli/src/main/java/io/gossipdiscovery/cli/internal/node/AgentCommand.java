@@ -197,7 +197,8 @@ public final class AgentCommand implements Callable<Integer> {
     }
 
     /**
-     * Runs a step that configures the links, and translates the setting names in its errors to the link options.
+     * Runs a step that configures the links, and translates the setting names in its errors to the
+     * link options.
      */
     private static <T> T ofLinks(Supplier<T> step) {
         try {
@@ -287,7 +288,8 @@ public final class AgentCommand implements Callable<Integer> {
         CountDownLatch listed = new CountDownLatch(1);
         Runnable look =
                 () -> {
-                    if (unchecked.isEmpty() && fixed.stream().noneMatch(FixedAddressService::isOnItsWay)) {
+                    if (unchecked.isEmpty()
+                            && fixed.stream().noneMatch(FixedAddressService::isOnItsWay)) {
                         listed.countDown();
                     }
                 };

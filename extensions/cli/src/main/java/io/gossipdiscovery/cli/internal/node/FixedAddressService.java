@@ -20,12 +20,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A service at a fixed address, which an agent announces while it can connect to it. The service stays listed as long as at least one agent reaches it. Not thread-safe.
+ * A service at a fixed address, which an agent announces while it can connect to it. The service
+ * stays listed as long as at least one agent reaches it. Not thread-safe.
  */
 final class FixedAddressService {
 
     /**
-     * The number of failed probes during which a service on another machine is announced as unreachable before it is released. The agent's own network may be at fault, so this makes each node check the service itself.
+     * The number of failed probes during which a service on another machine is announced as
+     * unreachable before it is released. The agent's own network may be at fault, so this makes
+     * each node check the service itself.
      */
     private static final int DOUBTED_PROBES = 2;
 
@@ -51,7 +54,8 @@ final class FixedAddressService {
     }
 
     /**
-     * Creates a service that also announces its minimum number of instances, which is looked up in the map by lower-case name.
+     * Creates a service that also announces its minimum number of instances, which is looked up in
+     * the map by lower-case name.
      */
     FixedAddressService(GossipDiscovery node, String option, Map<String, Integer> minInstances) {
         Matcher parts = OPTION.matcher(option.toLowerCase(Locale.ROOT));

@@ -27,7 +27,8 @@ final class HeapShrinker {
     }
 
     /**
-     * Runs a garbage collection, but only after the heap has doubled, so that a heap that cannot shrink causes just one pause.
+     * Runs a garbage collection, but only after the heap has doubled, so that a heap that cannot
+     * shrink causes just one pause.
      */
     private void shrink() {
         if (Runtime.getRuntime().totalMemory() > limit) {

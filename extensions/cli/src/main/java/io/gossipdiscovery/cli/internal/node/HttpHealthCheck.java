@@ -17,7 +17,8 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
 /**
- * Checks the health of the child program over HTTP, without keeping connections open or following redirects.
+ * Checks the health of the child program over HTTP, without keeping connections open or following
+ * redirects.
  */
 final class HttpHealthCheck {
     /**
@@ -74,7 +75,8 @@ final class HttpHealthCheck {
     }
 
     /**
-     * Accepts any certificate. This is safe because the server is our own child process and the request contains no secret.
+     * Accepts any certificate. This is safe because the server is our own child process and the
+     * request contains no secret.
      */
     private static final class AnyCertificate implements X509TrustManager {
         static final SSLSocketFactory SOCKETS = sockets();

@@ -172,7 +172,8 @@ final class NodeOptions {
     }
 
     /**
-     * Replaces the core's setting names in an error message with the corresponding command line options.
+     * Replaces the core's setting names in an error message with the corresponding command line
+     * options.
      */
     private static String withOptionNames(String message) {
         return message.replace("Set security.key to", "Set --key-file or security.key to")

@@ -55,7 +55,8 @@ final class Processes {
     }
 
     /**
-     * Returns whether a process is running. A zombie process, whose exit code has not been collected, counts as ended.
+     * Returns whether a process is running. A zombie process, whose exit code has not been
+     * collected, counts as ended.
      */
     static boolean isRunning(ProcessHandle process) {
         return process.isAlive() && stat(process).filter(it -> it[STATE].equals("Z")).isEmpty();

@@ -22,7 +22,8 @@ final class ProgramRegistration {
     private static final Logger log = BackgroundLog.getLogger(ProgramRegistration.class);
 
     /**
-     * The interval between two checks of the program. A shorter one applies until its port accepts the first connection.
+     * The interval between two checks of the program. A shorter one applies until its port accepts
+     * the first connection.
      */
     private static final long CHECK_MILLIS = 1_000;
 
@@ -50,7 +51,10 @@ final class ProgramRegistration {
      * @param server where the program listens on this machine
      */
     ProgramRegistration(
-            GossipDiscovery node, Instance instance, Address server, @Nullable HttpHealthCheck health) {
+            GossipDiscovery node,
+            Instance instance,
+            Address server,
+            @Nullable HttpHealthCheck health) {
         this.node = node;
         this.instance = instance;
         this.server = server;
@@ -126,7 +130,8 @@ final class ProgramRegistration {
     }
 
     /**
-     * Returns whether the program listens only on loopback. The external address is probed last, because the program may have just started to listen.
+     * Returns whether the program listens only on loopback. The external address is probed last,
+     * because the program may have just started to listen.
      */
     private boolean listensOnlyOnLoopback() {
         return Stream.of("127.0.0.1", "::1")

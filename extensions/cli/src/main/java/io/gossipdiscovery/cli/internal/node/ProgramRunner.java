@@ -38,7 +38,8 @@ final class ProgramRunner {
     private final @Nullable Duration killAfter;
 
     /**
-     * The queue of events, such as signals. Only the thread in {@link #run} handles them and accesses the fields below.
+     * The queue of events, such as signals. Only the thread in {@link #run} handles them and
+     * accesses the fields below.
      */
     private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
 
@@ -63,7 +64,8 @@ final class ProgramRunner {
      * @param lastCalls time between the drain and the signal
      * @param killAfter time between the signal and SIGKILL. Null for no limit
      */
-    ProgramRunner(ProgramRegistration registration, Duration lastCalls, @Nullable Duration killAfter) {
+    ProgramRunner(
+            ProgramRegistration registration, Duration lastCalls, @Nullable Duration killAfter) {
         this.registration = registration;
         this.lastCalls = lastCalls;
         this.killAfter = killAfter;
@@ -156,7 +158,8 @@ final class ProgramRunner {
     }
 
     /**
-     * Stops the processes that the program has left behind. For example, a shell exits on SIGTERM without stopping its child.
+     * Stops the processes that the program has left behind. For example, a shell exits on SIGTERM
+     * without stopping its child.
      */
     private void stopDescendants(Process child) throws InterruptedException {
         descendants.forEach(ProcessHandle::destroy);

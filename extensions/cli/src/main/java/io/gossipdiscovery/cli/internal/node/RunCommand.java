@@ -199,7 +199,8 @@ public final class RunCommand implements Callable<Integer> {
     private int run(GossipDiscovery node) throws InterruptedException {
         Instance instance = instance(node);
         Address server = server(instance.host());
-        HttpHealthCheck path = health.isEmpty() ? null : new HttpHealthCheck(server, isSecure, health);
+        HttpHealthCheck path =
+                health.isEmpty() ? null : new HttpHealthCheck(server, isSecure, health);
         if (TcpProbe.once(server.host(), port) != TcpProbe.Result.REFUSED) {
             throw new IllegalArgumentException(
                     "Another program listens at " + server + ". Stop it, or change --port.");

@@ -116,7 +116,8 @@ class OutageTest {
                                 member(3, "stock", MemberStatus.SUSPECT)));
 
         Answer answer =
-                ServicesCommand.listAll(catalog, new RecentlyEndedInstances(List.of()), catalog.services());
+                ServicesCommand.listAll(
+                        catalog, new RecentlyEndedInstances(List.of()), catalog.services());
 
         assertThat(answer.isYes()).isFalse();
         assertThat(answer.text())

@@ -65,7 +65,8 @@ class SitesCommandTest {
                 "Site us is not fully usable. Reason: us does not export stock.");
 
         announce(State.DISCONNECTED, "");
-        assertResult(cluster.run("sites", "--json"), 1, "\"state\":\"disconnected\"", "\"instances\":8");
+        assertResult(
+                cluster.run("sites", "--json"), 1, "\"state\":\"disconnected\"", "\"instances\":8");
         assertResult(cluster.run("services"), 0, "See: sites");
         assertResult(cluster.run("services", "orders"), 0, "no: its site is disconnected");
         assertResult(cluster.run("services", "ledger--us"), 1, "yes, but its site is disconnected");
@@ -128,7 +129,8 @@ class SitesCommandTest {
         announce(State.DISCONNECTED, "us does not answer");
 
         assertThat(DiffCommand.differences(before, facts()))
-                .containsExactly(new Difference("site us", "linked", "disconnected, us does not answer"));
+                .containsExactly(
+                        new Difference("site us", "linked", "disconnected, us does not answer"));
         assertThat(before)
                 .containsEntry("instance orders--us/orders-2 at 10.9.0.2:80", "up")
                 .containsEntry("service orders", "no calls leave this site");

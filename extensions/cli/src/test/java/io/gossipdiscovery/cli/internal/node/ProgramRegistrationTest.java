@@ -77,7 +77,8 @@ class ProgramRegistrationTest {
 
     @Test
     void theStatusFollowsTheHealthPathUntilTheDrain() {
-        ProgramRegistration registration = register(new HttpHealthCheck(address, false, "/healthz"));
+        ProgramRegistration registration =
+                register(new HttpHealthCheck(address, false, "/healthz"));
 
         assertThat(check(registration, 503)).isEqualTo(STARTING);
         assertThat(check(registration, 204)).isEqualTo(UP);

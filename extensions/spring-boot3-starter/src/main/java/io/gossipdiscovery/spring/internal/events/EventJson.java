@@ -76,7 +76,8 @@ public final class EventJson {
     }
 
     /**
-     * Registers a serializer and a deserializer that convert a type to and from another JSON representation.
+     * Registers a serializer and a deserializer that convert a type to and from another JSON
+     * representation.
      */
     private static <T, F> void store(
             SimpleModule module,

@@ -10,15 +10,16 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * Ensures that a retry runs the interceptors that follow the load balancer. Spring Framework 6 takes them from an iterator,
- * so a retry would skip them, and would lack a token, for example. It has no API to change that. If
- * its private fields are not as expected, a request gets no retry.
+ * Ensures that a retry runs the interceptors that follow the load balancer. Spring Framework 6
+ * takes them from an iterator, so a retry would skip them, and would lack a token, for example. It
+ * has no API to change that. If its private fields are not as expected, a request gets no retry.
  */
 final class LaterInterceptors {
     private LaterInterceptors() {}
 
     /**
-     * Returns an action that resets the interceptor chain for a retry, or null if that is not possible.
+     * Returns an action that resets the interceptor chain for a retry, or null if that is not
+     * possible.
      */
     static @Nullable Runnable mark(LoadBalancerRequest<?> call) {
         try {
