@@ -94,7 +94,7 @@ export interface Entry {
     find?: string; // what a click searches for
 }
 
-/** The top of the page. */
+/** The headline at the top of the page. */
 export interface Sentence {
     fact: string | Drawing;
     effect?: string | Drawing;
@@ -108,7 +108,7 @@ export interface Step extends Omit<json.StepDescriptor, 'at'> {
     by: string[]; // empty unless the step is a report
 }
 
-/** A step in words. */
+/** A step of the failure detection, formatted as a line of text. */
 export interface Line {
     text: string;
     color?: string;
