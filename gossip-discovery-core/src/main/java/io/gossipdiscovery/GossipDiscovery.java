@@ -139,8 +139,9 @@ public interface GossipDiscovery extends AutoCloseable {
     HeldInstances held();
 
     /**
-     * Returns a future that completes when this node knows another live node. The future fails if
-     * this node is closed first.
+     * Returns a future that completes when this node has met another live node and has received the
+     * catalog of the cluster. It stays incomplete while the node is alone. The future fails if this
+     * node is closed first.
      */
     CompletableFuture<Void> joined();
 

@@ -1,4 +1,12 @@
-/** The services of the cluster by name, as immutable snapshots. */
+/**
+ * Immutable snapshots of all instances in the cluster, whether or not they can be called.
+ *
+ * <pre>{@code
+ * for (CatalogEntry entry : node.catalog().all("orders")) {
+ *     System.out.println(entry.instance().id() + " is " + entry.instance().status());
+ * }
+ * }</pre>
+ */
 @NullMarked
 package io.gossipdiscovery.catalog;
 

@@ -1,4 +1,10 @@
-/** What a node can tell about itself and the members, for people who look for a problem. */
+/**
+ * The health of a node and the problems that it sees. This API may still change.
+ *
+ * <pre>{@code
+ * node.diagnostics().problems().forEach(problem -> System.err.println(problem.text()));
+ * }</pre>
+ */
 @NullMarked
 package io.gossipdiscovery.diagnostics;
 

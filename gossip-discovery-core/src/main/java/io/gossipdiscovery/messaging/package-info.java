@@ -1,4 +1,11 @@
-/** Data types for publish/subscribe and request/response messaging between applications. */
+/**
+ * Events and questions between the nodes of a cluster.
+ *
+ * <pre>{@code
+ * node.messaging().subscribe("prices.changed", event -> prices.clear());
+ * node.messaging().publish("prices.changed", new byte[0]);
+ * }</pre>
+ */
 @NullMarked
 package io.gossipdiscovery.messaging;
 

@@ -1,11 +1,15 @@
 /**
- * Decides which instance of a service gets a call, and says why the others do not.
+ * Decides which instances of a service get calls.
  *
- * <p>A {@link io.gossipdiscovery.routing.Router} gives each instance a priority from what gossip
- * knows. That is all that a list needs, such as that of a discovery client. A {@link
- * io.gossipdiscovery.routing.Caller} picks the instance for each call, and learns from its end.
+ * <pre>{@code
+ * Router secureOnly = Router.create().withFilter(Instance::secure);
+ * List<Instance> orders = secureOnly.route(node.catalog(), "orders").instances();
+ * }</pre>
  *
- * <p>This package does no I/O and has no clock or thread. The time is an argument.
+ * <p>A {@link io.gossipdiscovery.routing.Router} selects instances by what gossip knows. The load
+ * balancers for Spring and gRPC also use a {@link io.gossipdiscovery.routing.Caller}, which picks
+ * the instance for each call and learns from its outcome. This package does no I/O and has no clock
+ * or thread.
  */
 @NullMarked
 package io.gossipdiscovery.routing;

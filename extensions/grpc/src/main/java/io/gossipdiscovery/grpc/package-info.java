@@ -1,4 +1,12 @@
-/** gRPC channels to {@code gossip:///service}, for plain Java. */
+/**
+ * gRPC channels that find their servers by gossip, for plain Java.
+ *
+ * <pre>{@code
+ * ManagedChannel channel = GossipChannels
+ *         .newBuilder(node, "gossip:///orders", InsecureChannelCredentials.create())
+ *         .build();
+ * }</pre>
+ */
 @NullMarked
 package io.gossipdiscovery.grpc;
 

@@ -99,6 +99,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
     private final AtomicBoolean isLeaving = new AtomicBoolean();
     private final AtomicBoolean isClosing = new AtomicBoolean();
     private final CompletableFuture<Void> started = new CompletableFuture<>();
+    private final CompletableFuture<Void> firstPeer = new CompletableFuture<>();
     private final CompletableFuture<Void> joined = new CompletableFuture<>();
     private final CompletableFuture<Void> leaveSent = new CompletableFuture<>();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
@@ -188,7 +189,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
     @Override
     public void askedForId(Address from) {
         // Skip this request if a check is already running. The other node will repeat it.
-        if (!joined.isDone() && addressCheck.isDone()) {
+        if (!firstPeer.isDone() && addressCheck.isDone()) {
             addressCheck =
                     threads.background().submit(() -> reconsiderAddress(List.of(from), false));
         }
@@ -337,8 +338,16 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
     }
 
     public CompletableFuture<Void> joined() {
+        return forApplication(joined);
+    }
+
+    CompletableFuture<Void> firstPeer() {
+        return forApplication(firstPeer);
+    }
+
+    private CompletableFuture<Void> forApplication(CompletableFuture<Void> own) {
         // The asynchronous stage keeps callbacks of the application off the event loop.
-        return joined.isDone() ? joined.copy() : joined.thenRunAsync(() -> {}, threads.futures());
+        return own.isDone() ? own.copy() : own.thenRunAsync(() -> {}, threads.futures());
     }
 
     /** Returns whether this node is running and has not begun to leave the cluster. */
@@ -392,6 +401,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         } finally {
             threads.close();
             log.info("Node {} stopped", view.self().address());
+            firstPeer.cancel(false);
             joined.cancel(false);
             waits.close();
             messaging.close();
@@ -414,8 +424,11 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
     public void turnEnded(Swim swim) {
         view.publish(swim);
         messaging.turnEnded(swim);
-        if (swim.joinState().hasPeer() && joined.complete(null)) {
+        if (swim.joinState().hasPeer() && firstPeer.complete(null)) {
             threads.background().execute(this::firstPeerFound);
+        }
+        if (!joined.isDone() && firstPeer.isDone() && swim.hasView()) {
+            joined.complete(null);
         }
         started.complete(null);
     }

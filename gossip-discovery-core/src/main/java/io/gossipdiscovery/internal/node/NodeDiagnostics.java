@@ -157,4 +157,9 @@ final class NodeDiagnostics implements NodeInspector {
     public NodeConfig config() {
         return node.config();
     }
+
+    @Override
+    public CompletableFuture<Void> firstPeer() {
+        return node.firstPeer();
+    }
 }

@@ -36,6 +36,20 @@ public final class TestCluster {
     private final Map<Address, Swim> nodes = new LinkedHashMap<>();
     private final Queue<Runnable> arriving = new ArrayDeque<>();
     private long now;
+    private PacketTap tap = (transport, from, to, packet) -> {};
+
+    /** Sees each packet that a node sends to a running node. */
+    interface PacketTap {
+        void sent(TransportKind transport, Address from, Address to, ByteBuffer packet);
+    }
+
+    void tap(PacketTap tap) {
+        this.tap = tap;
+    }
+
+    long nowNanos() {
+        return now;
+    }
 
     /** Starts nodes, and waits until they know each other. */
     public static TestCluster of(NodeId... ids) {
@@ -149,6 +163,7 @@ public final class TestCluster {
                 return;
             }
             ByteBuffer copy = ByteBuffer.allocate(packet.remaining()).put(packet).flip();
+            tap.sent(transport, from.address(), to, copy.duplicate());
             arriving.add(
                     () -> {
                         Swim receiver = nodes.get(to);

@@ -1,4 +1,13 @@
-/** Implements Spring Cloud's {@code DiscoveryClient}, and publishes changes as events. */
+/**
+ * Spring Cloud's discovery clients, with filters and change events.
+ *
+ * <pre>
+ * &#64;Bean
+ * InstanceFilter withoutCanaries() {
+ *     return instance -&gt; !"canary".equals(instance.getMetadata().get("track"));
+ * }
+ * </pre>
+ */
 @NullMarked
 package io.gossipdiscovery.spring.discovery;
 

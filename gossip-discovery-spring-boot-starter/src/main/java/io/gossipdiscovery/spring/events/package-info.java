@@ -1,4 +1,12 @@
-/** Broadcasts events and requests to all applications in the cluster. */
+/**
+ * Events and questions between Spring applications. List the class of each event in {@code
+ * gossip.discovery.event-types}, and receive it with an event listener.
+ *
+ * <pre>{@code
+ * GossipEvents events = context.getBean(GossipEvents.class);
+ * events.publish(new PriceChanged("shoes"));
+ * }</pre>
+ */
 @NullMarked
 package io.gossipdiscovery.spring.events;
 

@@ -1,4 +1,10 @@
-/** Starts and stops the node, and builds its configuration. */
+/**
+ * Gives a Spring application access to its node.
+ *
+ * <pre>{@code
+ * List<Member> members = context.getBean(GossipNode.class).discovery().members();
+ * }</pre>
+ */
 @NullMarked
 package io.gossipdiscovery.spring.node;
 

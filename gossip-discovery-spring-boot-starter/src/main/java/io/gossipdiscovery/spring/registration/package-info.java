@@ -1,4 +1,13 @@
-/** Registers this application and drains it at shutdown. */
+/**
+ * Controls what an application registers.
+ *
+ * <pre>
+ * &#64;Bean
+ * RegistrationCustomizer releaseVersion() {
+ *     return instance -&gt; instance.withVersion("2.4.0");
+ * }
+ * </pre>
+ */
 @NullMarked
 package io.gossipdiscovery.spring.registration;
 

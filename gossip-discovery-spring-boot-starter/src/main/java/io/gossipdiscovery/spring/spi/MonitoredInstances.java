@@ -26,5 +26,6 @@ public interface MonitoredInstances {
      *     otherwise the name of the announced status
      * @param hasCrashed whether the instance has ended without an orderly stop
      */
+    @UnstableApi
     record Entry(Instance instance, String status, boolean hasCrashed) {}
 }

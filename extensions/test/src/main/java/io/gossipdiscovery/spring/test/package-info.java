@@ -1,4 +1,13 @@
-/** Annotations that give a {@code @SpringBootTest} a cluster in memory. */
+/**
+ * Annotations that give a Spring Boot test a cluster in memory.
+ *
+ * <pre>
+ * &#64;SpringBootTest
+ * &#64;GossipTest(nodes = 1)
+ * &#64;FakeInstance(service = "stock", port = 8081)
+ * class CartTest {}
+ * </pre>
+ */
 @NullMarked
 package io.gossipdiscovery.spring.test;
 

@@ -75,4 +75,10 @@ public interface NodeInspector extends Diagnostics {
 
     /** Returns the latest lookup of each seed, in the order of the settings. */
     List<SeedLookup> seeds();
+
+    /**
+     * Returns a future that completes when the node knows another live node, which may be before it
+     * has the catalog. The future fails if the node is closed first.
+     */
+    CompletableFuture<Void> firstPeer();
 }

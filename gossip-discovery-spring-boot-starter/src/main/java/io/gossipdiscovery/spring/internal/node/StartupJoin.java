@@ -91,7 +91,7 @@ public final class StartupJoin implements ApplicationRunner, Ordered {
     private void awaitPeers(GossipDiscovery running) {
         Duration timeout = settings.waitingTime();
 
-        CompletableFuture<Void> joined = running.joined();
+        CompletableFuture<Void> joined = NodeAccess.inspect(running).firstPeer();
         while (canWait(running)) {
             boolean hasJoined = joined.isDone();
             if (hasJoined && peers(running).stream().allMatch(Member::isVisible)) {

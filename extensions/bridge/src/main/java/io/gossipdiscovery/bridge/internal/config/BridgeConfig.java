@@ -1,7 +1,6 @@
 package io.gossipdiscovery.bridge.internal.config;
 
 import io.gossipdiscovery.bridge.internal.Bridge;
-import io.gossipdiscovery.bridge.internal.runtime.ServerPorts;
 
 import org.jspecify.annotations.Nullable;
 
@@ -75,7 +74,7 @@ public final class BridgeConfig {
     public BridgeConfig withPort(Api api, String address) {
         Map<Api, InetSocketAddress> ports = new EnumMap<>(Api.class);
         ports.putAll(values.ports);
-        ports.put(api, ServerPorts.parse(api.toString(), address, 8761));
+        ports.put(api, ListenAddress.parse(api.toString(), address, 8761));
         return with(it -> it.ports = Collections.unmodifiableMap(ports));
     }
 

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.bridge.internal.link;
 
 import io.gossipdiscovery.bridge.internal.config.BridgeSettingException;
-import io.gossipdiscovery.bridge.internal.runtime.ServerPorts;
+import io.gossipdiscovery.bridge.internal.config.ListenAddress;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.model.SiteLink;
@@ -99,7 +99,7 @@ public record SiteSettings(
         SiteSettings settings =
                 new SiteSettings(
                         siteName(site, "name"),
-                        text(site, "listen").map(it -> ServerPorts.parse("listen", it, 7950)),
+                        text(site, "listen").map(it -> ListenAddress.parse("listen", it, 7950)),
                         text(site, "address"),
                         text(site, "weight-file").map(Path::of),
                         tls(site),

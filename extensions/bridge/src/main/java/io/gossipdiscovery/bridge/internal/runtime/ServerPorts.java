@@ -15,10 +15,7 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.DefaultThreadFactory;
 
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -33,31 +30,6 @@ public final class ServerPorts {
     private static final int ACCEPTS_AT_ONCE = 128;
 
     private ServerPorts() {}
-
-    /**
-     * Reads {@code PORT} for loopback, or {@code HOST:PORT}.
-     *
-     * @throws BridgeSettingException if the text is neither
-     */
-    public static InetSocketAddress parse(String setting, String text, int usualPort) {
-        String address = text.strip();
-        try {
-            if (address.matches("\\d+")) {
-                return new InetSocketAddress(
-                        InetAddress.getLoopbackAddress(), Integer.parseInt(address));
-            }
-            URI uri = new URI("//" + address).parseServerAuthority();
-            InetSocketAddress parsed = new InetSocketAddress(uri.getHost(), uri.getPort());
-            if (!parsed.isUnresolved() && address.equals(uri.getHost() + ":" + uri.getPort())) {
-                return parsed;
-            }
-        } catch (URISyntaxException | IllegalArgumentException e) {
-            // see below
-        }
-        throw new BridgeSettingException(
-                "{%s} is '%s'. Write a port such as %d for this machine only, or an address of this machine and a port such as 0.0.0.0:%3$d."
-                        .formatted(setting, address, usualPort));
-    }
 
     /** Creates an event loop with one daemon thread, whose channels close with it. */
     @SuppressWarnings("deprecation") // Netty 4.1 lacks the replacement

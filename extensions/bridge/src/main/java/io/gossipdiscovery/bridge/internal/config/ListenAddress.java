@@ -1,0 +1,37 @@
+package io.gossipdiscovery.bridge.internal.config;
+
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.URISyntaxException;
+
+/** Parses the settings that say where a server listens. */
+public final class ListenAddress {
+
+    private ListenAddress() {}
+
+    /**
+     * Reads {@code PORT} for loopback, or {@code HOST:PORT}.
+     *
+     * @throws BridgeSettingException if the text is neither
+     */
+    public static InetSocketAddress parse(String setting, String text, int usualPort) {
+        String address = text.strip();
+        try {
+            if (address.matches("\\d+")) {
+                return new InetSocketAddress(
+                        InetAddress.getLoopbackAddress(), Integer.parseInt(address));
+            }
+            URI uri = new URI("//" + address).parseServerAuthority();
+            InetSocketAddress parsed = new InetSocketAddress(uri.getHost(), uri.getPort());
+            if (!parsed.isUnresolved() && address.equals(uri.getHost() + ":" + uri.getPort())) {
+                return parsed;
+            }
+        } catch (URISyntaxException | IllegalArgumentException e) {
+            // see below
+        }
+        throw new BridgeSettingException(
+                "{%s} is '%s'. Write a port such as %d for this machine only, or an address of this machine and a port such as 0.0.0.0:%3$d."
+                        .formatted(setting, address, usualPort));
+    }
+}
