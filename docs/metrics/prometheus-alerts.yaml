@@ -22,7 +22,7 @@ groups:
           severity: warning
         annotations:
           summary: "The cluster {{ $labels.gossip_cluster }} has the problem {{ $labels.kind }}"
-          description: "{{ $value }} applications report it. Their cluster page, their log and their health details say where. Look up the kind in docs/guide/operate.md."
+          description: "{{ $value }} applications report it. Their cluster page, their log and their health details say where. Look up the kind in docs/reference/monitoring.md."
 
       - alert: GossipNoCallableInstance
         expr: count by (gossip_cluster, namespace, gossip_service) (gossip_callable_instances == 0)
@@ -121,7 +121,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.job }} at {{ $labels.instance }} rejects packets: {{ $labels.reason }}"
-          description: "Probably a node has other settings or another version. Look up the reason in docs/guide/operate.md."
+          description: "Probably a node has other settings or another version. Look up the reason in docs/reference/monitoring.md."
 
       - alert: GossipNodeFailed
         expr: increase(gossip_failures_total[1h]) > 0

@@ -24,7 +24,8 @@
         <boot3.included>**/GatewayTest.java,**/GatewayRestartTest.java,**/RetryTest.java,**/BusTest.java,**/DevtoolsTest.java,
             **/Applications.java,**/Backend.java,**/BootLine.java,**/CallerApplications.java,**/Callers.java,**/Certificate.java,**/Http.java,
             **/RestartingApplication.java,**/ShopApplication.java,**/Authority.java,**/VerifiedNames*.java,**/OutlierInstanceTest.java,**/OwnRulesTest.java,
-            **/AdminServerTest.java,**/SitesBesideRegistryTest.java,**/Sites.java,**/GatewaySignalsTest.java,**/IngressLoopTest.java,**/ChecklistTest.java,test/resources/**</boot3.included>
+            **/AdminServerTest.java,**/SitesBesideRegistryTest.java,**/Sites.java,**/GatewaySignalsTest.java,**/IngressLoopTest.java,**/ChecklistTest.java,
+            **/GuideSettingsTest.java,**/PriceChanged.java,test/resources/**</boot3.included>
     </properties>
 
     <dependencies>

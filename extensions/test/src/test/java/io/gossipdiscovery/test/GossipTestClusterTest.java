@@ -46,6 +46,16 @@ class GossipTestClusterTest {
     }
 
     @Test
+    void theExampleOfTheGuideRuns() {
+        try (GossipTestCluster nodes = GossipTestCluster.start(3)) {
+            nodes.register(0, Instance.of("stock", "stock-1", "127.0.0.1", 8081));
+            nodes.awaitConverged();
+
+            assertThat(nodes.node(2).route("stock").instances()).hasSize(1);
+        }
+    }
+
+    @Test
     void aHeldInstanceDoesNotKeepTheNodesFromAgreeing() {
         Instance held = Instance.of("ledger--us", "far", "127.0.0.1", 80);
         cluster.node(0).held().hold(held, Holding.ELSEWHERE);

@@ -90,7 +90,7 @@ class PicturesTest {
         browser.await("h1", "stock-3 has been failing calls");
         cluster.awaitAgreement();
         browser.await(".counts", "agree");
-        save("avoided", "body", "#called-less + .rows");
+        save("outlier", "body", "#called-less + .rows");
     }
 
     @Test

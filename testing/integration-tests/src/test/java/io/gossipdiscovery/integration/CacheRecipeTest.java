@@ -31,9 +31,6 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.support.TransactionTemplate;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 
@@ -118,17 +115,6 @@ class CacheRecipeTest {
 
         await().atMost(LIMIT)
                 .until(() -> cached(reader, "shoes") == null && cached(reader, "hats") == null);
-    }
-
-    @Test
-    void theGuideShowsTheCodeThatRunsHere() throws IOException {
-        String guide = Files.readString(Path.of("../../docs/guide/events.md"));
-        Path sources = Path.of("src/test/java/io/gossipdiscovery/integration");
-
-        for (String file : List.of("PriceSaved.java", "PriceChanged.java", "Prices.java")) {
-            String code = Files.readString(sources.resolve(file));
-            assertThat(guide).contains(code.replaceAll("(?m)^(package|import) .*", "").strip());
-        }
     }
 
     /** The events of one publisher arrive in order, so this waits for a last one. */

@@ -32,16 +32,6 @@ class PrometheusTest {
             "management.endpoints.web.exposure.include=gossip,prometheus";
     private static final Pattern LISTENING =
             Pattern.compile("Listening on.* address=127\\.0\\.0\\.1:(\\d+)\\s");
-    private static final String CONFIG =
-            """
-            global:
-              scrape_interval: 2s
-            scrape_configs:
-              - job_name: spring
-                http_sd_configs:
-                  - url: http://127.0.0.1:%s/actuator/gossip/targets
-                    refresh_interval: 1s
-            """;
 
     private final Applications applications = new Applications();
     @TempDir private Path directory;
@@ -104,7 +94,15 @@ class PrometheusTest {
     }
 
     private void start(Path program, String applicationPort) throws IOException {
-        Files.writeString(directory.resolve("prometheus.yml"), CONFIG.formatted(applicationPort));
+        String job =
+                Files.readString(Path.of("../../docs/guide/operate.md"))
+                        .split("PrometheusTest -->\n```yaml")[1]
+                        .split("```")[0];
+        Files.writeString(
+                directory.resolve("prometheus.yml"),
+                "global: {scrape_interval: 2s}"
+                        + job.replace("gateway.internal:8080", "127.0.0.1:" + applicationPort)
+                                .replace("15s", "1s"));
         Path log = directory.resolve("log");
         prometheus =
                 new ProcessBuilder(

@@ -35,14 +35,14 @@ final class ReadmeExample {
         readme = Files.readString(Workspace.ROOT.resolve("README.md"));
         project = release.workspace.folder.resolve("application");
 
-        StringBuilder dependencies =
-                new StringBuilder(
-                        blocks("xml")
-                                .get(0)
-                                .replaceFirst("<version>.*<", "<version>" + Release.VERSION + "<"));
-        dependencies.insert(dependencies.lastIndexOf("</dependencies>"), WEB);
+        String starter =
+                blocks("xml")
+                        .get(0)
+                        .replaceFirst("<version>.*<", "<version>" + Release.VERSION + "<");
         release.writePom(
-                project, System.getProperty("spring-boot.version"), dependencies.toString());
+                project,
+                System.getProperty("spring-boot.version"),
+                "<dependencies>" + starter + WEB + "</dependencies>");
         Workspace.write(
                 project.resolve("src/main/resources/application.yaml"), blocks("yaml").get(0));
         for (String code : blocks("java")) {

@@ -6,6 +6,9 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -48,14 +51,18 @@ final class Release implements AutoCloseable {
 
     final Workspace workspace;
 
-    /** The Maven repository with the released files. */
+    /** The Maven repository with the contents of the bundle that the owner would upload. */
     final Path repository;
 
     private Release() throws IOException {
         workspace = new Workspace();
-        repository = workspace.sources.resolve("target/release");
+        repository = workspace.folder.resolve("bundle");
         workspace.dev("version", List.of(), "-DnewVersion=" + VERSION).assertSuccess();
         workspace.dev("release", Workspace.OWNER_OPTIONS).assertSuccess();
+        Path bundle = workspace.sources.resolve("target/release.zip");
+        try (FileSystem zip = FileSystems.newFileSystem(bundle)) {
+            Workspace.copy(zip.getPath("io"), Files.createDirectory(repository).resolve("io"));
+        }
     }
 
     /** Writes the POM of an application that uses this release and makes target/application.jar. */

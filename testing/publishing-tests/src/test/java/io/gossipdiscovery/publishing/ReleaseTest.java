@@ -19,6 +19,7 @@ import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -87,6 +88,46 @@ class ReleaseTest {
                     .contains(example.promisedAnswer("/actuator/health"));
             assertThat(first.get("/actuator/gossip")).contains("first-one", "second-one");
         }
+    }
+
+    @Test
+    void theSampleBuildsAndRunsWithTheBundleAlone(Release release) throws Exception {
+        Path sample = workspace.sources.resolve("sample-app");
+        Path project = workspace.folder.resolve("sample");
+        String bom =
+                Files.readString(workspace.sources.resolve("docs/guide/start.md"))
+                        .split("```(xml)?")[1]
+                        .replaceFirst("<version>.*<", "<version>" + VERSION + "<");
+        String dependencies =
+                Files.readString(sample.resolve("pom.xml")).split("</?dependencies>")[1];
+        release.writePom(
+                project,
+                System.getProperty("spring-boot.version"),
+                bom + "<dependencies>" + dependencies + "</dependencies>");
+        Workspace.copy(sample.resolve("src"), project.resolve("src"));
+
+        workspace.maven(project, List.of(), "package").assertSuccess();
+
+        try (Program program =
+                new Program(
+                        project,
+                        "--gossip.discovery.instance-id=from-the-bundle",
+                        "--gossip.discovery.cluster=" + UUID.randomUUID())) {
+            await().atMost(Program.LIMIT)
+                    .untilAsserted(
+                            () -> assertThat(program.get("/call")).contains("from-the-bundle"));
+        }
+    }
+
+    @Test
+    void theDemonstrationOfTheReadmeRuns() throws IOException {
+        String command =
+                Files.readString(workspace.sources.resolve("README.md"))
+                        .split("ReleaseTest -->\n```shell\n")[1]
+                        .split("\n")[0];
+
+        assertThat(workspace.asPrinted(command).assertSuccess())
+                .contains("/actuator/gossip", "now calls all three", "All instances are stopped.");
     }
 
     @Test

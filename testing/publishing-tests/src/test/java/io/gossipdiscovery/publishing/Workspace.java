@@ -77,6 +77,17 @@ final class Workspace implements AutoCloseable {
         return run(project, List.of("mvn"), mavenOptions(), options, List.of(arguments));
     }
 
+    /**
+     * Runs a Maven command of the documentation in the copy, with no further options except the
+     * local repository.
+     */
+    Result asPrinted(String command) {
+        return run(
+                sources,
+                List.of(command.split(" ")),
+                List.of("-Dmaven.repo.local=" + folder.resolve("cache")));
+    }
+
     /** Runs a verb of the script {@code dev} in the copy. */
     Result dev(String verb, List<String> options, String... arguments) {
         return run(sources, List.of("./dev", verb), mavenOptions(), options, List.of(arguments));
@@ -109,6 +120,7 @@ final class Workspace implements AutoCloseable {
             builder.environment().remove("MAVEN_BASEDIR");
             builder.environment().remove("MAVEN_GPG_PASSPHRASE");
             Process process = builder.start();
+            process.getOutputStream().close();
             if (!process.waitFor(LIMIT_MINUTES, TimeUnit.MINUTES)) {
                 process.descendants().forEach(ProcessHandle::destroyForcibly);
                 process.destroyForcibly();
@@ -143,12 +155,12 @@ final class Workspace implements AutoCloseable {
         }
     }
 
-    private static void copy(Path from, Path to) throws IOException {
+    static void copy(Path from, Path to) throws IOException {
         Files.copy(from, to, StandardCopyOption.COPY_ATTRIBUTES);
         if (Files.isDirectory(from)) {
             for (Path child : children(from)) {
                 if (!NOT_COPIED.contains(child.getFileName().toString())) {
-                    copy(child, to.resolve(child.getFileName()));
+                    copy(child, to.resolve(child.getFileName().toString()));
                 }
             }
         }

@@ -24,7 +24,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** What an application's own test looks like: the one in docs/guide/test.md, and all it may do. */
+/** Covers everything that an application's own test can do with its cluster. */
 @SpringBootTest(
         properties = {
             "spring.application.name=cart",

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 class MetricsDocsTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final Path DOCS = Path.of("../docs");
-    private static final Path GUIDE = DOCS.resolve("guide/operate.md");
+    private static final Path PAGE = DOCS.resolve("reference/monitoring.md");
     private static final String DASHBOARD = "grafana-dashboard.json";
     private static final String ALERTS = "prometheus-alerts.yaml";
     private static final String TABLE = "| metric | labels | meaning |\n|---|---|---|\n";
@@ -118,16 +118,16 @@ class MetricsDocsTest {
     }
 
     @Test
-    void theGuideListsAllMetrics() throws IOException {
-        String guide = Files.readString(GUIDE);
-        int start = guide.indexOf(TABLE) + TABLE.length();
+    void theReferenceListsAllMetrics() throws IOException {
+        String page = Files.readString(PAGE);
+        int start = page.indexOf(TABLE) + TABLE.length();
 
-        assertThat(guide.substring(start, guide.indexOf("\n\n", start)).lines())
+        assertThat(page.substring(start, page.indexOf("\n\n", start)).lines())
                 .containsExactlyElementsOf(descriptions().map(MetricsDocsTest::row).toList());
     }
 
     @Test
-    void theGuideExplainsEachReason() throws IOException {
+    void theReferenceExplainsEachReason() throws IOException {
         List<String> reasons =
                 scraped.stream()
                         .filter(line -> line.startsWith("gossip_rejected_total{"))
@@ -135,7 +135,7 @@ class MetricsDocsTest {
                         .toList();
 
         assertThat(reasons).isNotEmpty();
-        assertThat(Files.readString(GUIDE)).contains(reasons);
+        assertThat(Files.readString(PAGE)).contains(reasons);
     }
 
     /** Returns a line for each metric: its name, a space, and its description. */

@@ -18,11 +18,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -50,12 +52,29 @@ class SettingsPageTest {
     private static final Pattern TIMING =
             Pattern.compile("gossip\\.discovery\\.(probe|suspicion|dissemination|sync)\\..*");
 
+    /** The tables of the page. A property belongs to the last one that matches it. */
+    private static final List<Pattern> SECTIONS =
+            List.of(
+                    Pattern.compile(".*"),
+                    Pattern.compile(".*\\.verify\\..*"),
+                    Pattern.compile(".*\\.bridge\\..*"),
+                    Pattern.compile(".*\\.sites\\..*"),
+                    Pattern.compile(
+                            ".*\\.(health|load-balancer|shutdown|order|preset|security\\.mode)(\\..*)?"),
+                    TIMING);
+
     private final Map<String, Map<?, ?>> properties = properties();
 
     @Test
     void thePageListsAllProperties() throws IOException {
         String page = Files.readString(PAGE);
-        String expected = page.substring(0, page.indexOf(TABLE)) + TABLE + rows();
+        Iterator<Pattern> sections = SECTIONS.iterator();
+        String expected =
+                Pattern.compile(Pattern.quote(TABLE) + "(\\|.*\\n)*")
+                        .matcher(page)
+                        .replaceAll(
+                                table -> Matcher.quoteReplacement(TABLE + rows(sections.next())));
+        assertThat(sections).isExhausted();
         if (Boolean.getBoolean("settings.rewrite")) {
             Files.writeString(PAGE, expected);
         } else {
@@ -63,10 +82,18 @@ class SettingsPageTest {
         }
     }
 
-    private String rows() {
+    private String rows(Pattern section) {
         return properties.entrySet().stream()
+                .filter(property -> sectionOf(property.getKey()) == section)
                 .map(property -> row(property.getKey(), property.getValue()))
                 .collect(Collectors.joining());
+    }
+
+    private static Pattern sectionOf(String name) {
+        return SECTIONS.stream()
+                .filter(it -> it.matcher(name).matches())
+                .reduce((earlier, later) -> later)
+                .orElseThrow();
     }
 
     private static String row(String name, Map<?, ?> property) {
