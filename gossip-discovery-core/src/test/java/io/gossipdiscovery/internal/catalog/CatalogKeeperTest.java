@@ -145,7 +145,7 @@ class CatalogKeeperTest {
     }
 
     @Test
-    void lostInstancesThatAnswerRelieveAHealthyMinority() {
+    void deadInstancesThatAnswerRelieveAHealthyMinority() {
         set(9, MemberStatus.ALIVE);
         set(3, MemberStatus.ALIVE);
         lose(2);
