@@ -76,7 +76,8 @@ class SitesTest {
                         }));
         assertThatThrownBy(() -> Applications.call(shop, "ledger--us"));
         assertThat(get("gossip") + get("health")).doesNotContain("\"site");
-        assertThat(MetersTest.get(shop, "prometheus")).doesNotContain("gossip_site", "gossip_failover");
+        assertThat(MetersTest.get(shop, "prometheus"))
+                .doesNotContain("gossip_site", "gossip_failover");
 
         importsAreNoInstancesOfThisSite();
         twoOfSixSpillOver();
