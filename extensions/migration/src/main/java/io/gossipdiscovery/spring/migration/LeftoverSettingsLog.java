@@ -197,6 +197,7 @@ final class LeftoverSettingsLog implements SmartInitializingSingleton {
             case PREFIX + ".seeds" ->
                     " (host:port of other applications, not needed on one machine)";
             case PREFIX + ".registration.health-group" -> " (the name of a health group)";
+            case PREFIX + ".instance-id" -> " (rarely needed, because the default is unique)";
             case PREFIX + ".registration.scheme" -> " (http or https)";
             default -> "";
         };
