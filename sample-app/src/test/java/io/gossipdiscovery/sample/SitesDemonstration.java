@@ -30,20 +30,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Runs the sites eu and us on this machine, and kills and starts processes as the user says. Needs
- * only the JDK and two jars. {@code ./dev sites-demo} builds them and starts it.
+ * Runs the sites east and west on this machine, and kills and starts processes as the user says.
+ * Needs only the JDK and two jars. {@code ./dev sites-demo} builds them and starts it.
  *
- * <p>Each site has an agent as its link node. A gateway in eu serves the page and calls the sample,
- * of which eu has two instances and us one.
+ * <p>Each site has an agent as its link node. A gateway in east serves the page and calls the
+ * sample, of which east has two instances and west one.
  */
 public final class SitesDemonstration {
     private static final String KEYS =
             """
 
             Press a key, then Enter, and watch the page:
-              k  kill an instance in eu. Once: spill-over. Twice: failover
-              n  start a new instance in eu: the way back
-              l  kill the link node of us, so that the site is disconnected. Again: start it
+              k  kill an instance in east. Once: spill-over. Twice: failover
+              n  start a new instance in east: the way back
+              l  kill the link node of west, so that the site is disconnected. Again: start it
               c  count where 20 calls go
               q  quit, as Ctrl+C does
             """;
@@ -51,21 +51,21 @@ public final class SitesDemonstration {
     private static final Path SAMPLE = Path.of("sample-app/target/sample-app.jar");
     private static final Path GOSSIP = Path.of("extensions/cli/target/gossip.jar");
     private static final Path FOLDER = Path.of("sample-app/target/sites");
-    private static final Pattern SITE_OF_ANSWER = Pattern.compile("sample-app-(eu|us)");
+    private static final Pattern SITE_OF_ANSWER = Pattern.compile("sample-app-(east|west)");
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final int CALLS_TO_COUNT = 20;
 
     private final HttpClient client = HttpClient.newHttpClient();
     private final Map<String, Process> running = new ConcurrentHashMap<>();
-    private final Deque<String> inEu = new ArrayDeque<>();
+    private final Deque<String> inEast = new ArrayDeque<>();
 
     /** A folder of its own keeps two demonstrations apart. Only its owner can read the key. */
     private final Path folder = Files.createTempDirectory(Files.createDirectories(FOLDER), "");
 
-    private final Path key = folder.resolve("eu-us.key");
+    private final Path key = folder.resolve("east-west.key");
     private final int webPort = freePort();
-    private final Site eu = new Site("eu", freePort(), freePort(), freePort());
-    private final Site us = new Site("us", freePort(), freePort(), freePort());
+    private final Site east = new Site("east", freePort(), freePort(), freePort());
+    private final Site west = new Site("west", freePort(), freePort(), freePort());
     private int started;
     private boolean hasEnded;
 
@@ -98,27 +98,28 @@ public final class SitesDemonstration {
         byte[] random = new byte[32];
         new SecureRandom().nextBytes(random);
         Files.writeString(key, Base64.getEncoder().encodeToString(random) + "\n");
-        say("%nStarting the sites eu and us: two link nodes and four applications.");
+        say("%nStarting the sites east and west: two link nodes and four applications.");
         say("This can take a minute. Their logs are in %s.%n", folder);
-        startLinkOfEu();
-        startLinkOfUs();
+        startLinkOfEast();
+        startLinkOfWest();
         startApplication(
                 "gateway-1",
-                eu,
+                east,
                 "--spring.application.name=gateway",
                 "--server.port=" + webPort,
-                "--gossip.discovery.bind.port=" + eu.firstPort);
-        startApplication("sample-app-us-1", us, "--gossip.discovery.bind.port=" + us.firstPort);
-        startInEu();
-        startInEu();
-        await(() -> count("sample-app") == 2 && count("sample-app--us") == 1);
+                "--gossip.discovery.bind.port=" + east.firstPort);
+        startApplication(
+                "sample-app-west-1", west, "--gossip.discovery.bind.port=" + west.firstPort);
+        startInEast();
+        startInEast();
+        await(() -> count("sample-app") == 2 && count("sample-app--west") == 1);
         Executors.newSingleThreadScheduledExecutor()
                 .scheduleWithFixedDelay(() -> get("/call"), 0, 100, TimeUnit.MILLISECONDS);
-        say("%nOpen the page of the gateway in eu:%n");
+        say("%nOpen the page of the gateway in east:%n");
         say("    http://127.0.0.1:%d/actuator/gossip%n", webPort);
         say("Or ask from another terminal:%n");
-        say("    java -jar %s sites --cluster eu --seed 127.0.0.1:%d%n", GOSSIP, eu.firstPort);
-        say("The gateway calls sample-app, which needs two instances in eu. us has one more.");
+        say("    java -jar %s sites --cluster east --seed 127.0.0.1:%d%n", GOSSIP, east.firstPort);
+        say("The gateway calls sample-app, which needs two instances in east. west has one more.");
         say("The page warns that there is only one link node. In production, run two.");
         countCalls();
         say(KEYS);
@@ -126,10 +127,10 @@ public final class SitesDemonstration {
 
     private void press(String letter) throws IOException {
         switch (letter) {
-            case "k" -> killInEu();
+            case "k" -> killInEast();
             case "n" -> {
-                say("Starting %s ...", startInEu());
-                await(() -> count("sample-app") == inEu.size());
+                say("Starting %s ...", startInEast());
+                await(() -> count("sample-app") == inEast.size());
                 countCalls();
             }
             case "l" -> switchLink();
@@ -138,26 +139,26 @@ public final class SitesDemonstration {
         }
     }
 
-    private void killInEu() {
-        if (inEu.isEmpty()) {
-            say("eu has no instance left. Press n to start one.");
+    private void killInEast() {
+        if (inEast.isEmpty()) {
+            say("east has no instance left. Press n to start one.");
             return;
         }
-        String name = inEu.removeLast();
+        String name = inEast.removeLast();
         kill(name);
-        await(() -> count("sample-app") == inEu.size());
+        await(() -> count("sample-app") == inEast.size());
         say("Killed %s.", name);
         countCalls();
     }
 
     private void switchLink() throws IOException {
-        boolean wasRunning = running.containsKey("link-us");
+        boolean wasRunning = running.containsKey("link-west");
         if (wasRunning) {
-            kill("link-us");
+            kill("link-west");
         } else {
-            startLinkOfUs();
+            startLinkOfWest();
         }
-        String linked = "\"us\":\"linked\"";
+        String linked = "\"west\":\"linked\"";
         await(
                 () ->
                         get("/actuator/health")
@@ -165,13 +166,13 @@ public final class SitesDemonstration {
                                 .isPresent());
         say(
                 wasRunning
-                        ? "us is disconnected. It gets calls only if eu has no instance."
-                        : "us is linked again.");
+                        ? "west is disconnected. It gets calls only if east has no instance."
+                        : "west is linked again.");
         countCalls();
     }
 
     private void countCalls() {
-        Map<String, Integer> counts = new TreeMap<>(Map.of("to eu", 0, "to us", 0));
+        Map<String, Integer> counts = new TreeMap<>(Map.of("to east", 0, "to west", 0));
         for (int i = 0; i < CALLS_TO_COUNT; i++) {
             Matcher site = SITE_OF_ANSWER.matcher(get("/call").orElse(""));
             counts.merge(site.find() ? "to " + site.group(1) : "failed", 1, Integer::sum);
@@ -181,14 +182,15 @@ public final class SitesDemonstration {
         say("%d calls: %s.", CALLS_TO_COUNT, String.join(", ", parts));
     }
 
-    private void startLinkOfEu() throws IOException {
+    private void startLinkOfEast() throws IOException {
         startLink(
-                eu,
-                "--link us --url http://127.0.0.1:%d --failover sample-app".formatted(us.linkPort));
+                east,
+                "--link west --url http://127.0.0.1:%d --failover sample-app"
+                        .formatted(west.linkPort));
     }
 
-    private void startLinkOfUs() throws IOException {
-        startLink(us, "--link eu --export sample-app");
+    private void startLinkOfWest() throws IOException {
+        startLink(west, "--link east --export sample-app");
     }
 
     private void startLink(Site site, String link) throws IOException {
@@ -201,14 +203,14 @@ public final class SitesDemonstration {
         startJar("link-" + site.name, GOSSIP, arguments);
     }
 
-    private String startInEu() throws IOException {
-        inEu.add("sample-app-eu-" + ++started);
+    private String startInEast() throws IOException {
+        inEast.add("sample-app-east-" + ++started);
         startApplication(
-                inEu.getLast(),
-                eu,
+                inEast.getLast(),
+                east,
                 "--gossip.discovery.bind.port=0",
                 "--gossip.discovery.sites.min-instances=2");
-        return inEu.getLast();
+        return inEast.getLast();
     }
 
     private void startApplication(String name, Site site, String... more) throws IOException {
