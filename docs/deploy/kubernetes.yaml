@@ -2,9 +2,9 @@
 # No rights at the API server are needed: nodes find each other by DNS. It works with IPv4 and with IPv6.
 #
 # Create the key that encrypts the traffic between nodes, and apply this file in the namespace "shop":
-#   openssl rand -base64 32 > key
+#   openssl rand -base64 32 > cluster.key
 #   kubectl create namespace shop
-#   kubectl --namespace shop create secret generic shop-gossip --from-file=key
+#   kubectl --namespace shop create secret generic shop-gossip --from-file=key=cluster.key
 #   kubectl --namespace shop apply --filename kubernetes.yaml
 #
 # For applications in other namespaces, repeat the last two commands there, with the same key. A Service lists only the pods of its own

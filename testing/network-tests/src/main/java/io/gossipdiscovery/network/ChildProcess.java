@@ -105,6 +105,11 @@ public final class ChildProcess implements AutoCloseable {
         return before;
     }
 
+    /** Returns the processes that this one has started, directly or indirectly. */
+    public List<ProcessHandle> descendants() {
+        return process.descendants().toList();
+    }
+
     public boolean isAlive() {
         return process.isAlive();
     }

@@ -8,6 +8,7 @@ import static io.gossipdiscovery.network.sites.Fact.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.network.ChildProcess;
+import io.gossipdiscovery.network.GuidePage;
 import io.gossipdiscovery.network.RealCluster;
 import io.gossipdiscovery.network.RequiresNamespaces;
 import io.gossipdiscovery.network.Shell;
@@ -22,7 +23,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * Two sites whose pods have the same addresses. The link nodes are agents with the arguments of the
@@ -32,7 +32,7 @@ import java.util.stream.Stream;
         wires = true,
         programs = {"nginx", "openssl"})
 class IngressIT {
-    private static final List<String> SITES = List.of("eu", "us");
+    private static final List<String> SITES = List.of("east", "west");
 
     private static final int FRONT = 100;
 
@@ -80,7 +80,7 @@ class IngressIT {
 
     @Test
     void callsFailoverThroughTheIngressAndNeverCircle() throws IOException {
-        try (Sites two = new Sites(true, "eu", "us")) {
+        try (Sites two = new Sites(true, "east", "west")) {
             sites = two;
             start();
             callsFailover();
@@ -97,34 +97,34 @@ class IngressIT {
     }
 
     private void callsFailover() {
-        sites.register("eu", "orders", 4);
-        sites.register("us", "orders", 4);
-        sites.await("eu", listed("orders--us"), "orders.us.example.com");
-        sites.await("us", listed("orders--eu"), "orders.eu.example.com");
-        sites.await("eu", called("orders"), Wan.PODS + 4);
-        assertThat(call("eu")).isEqualTo("200 eu");
+        sites.register("east", "orders", 4);
+        sites.register("west", "orders", 4);
+        sites.await("east", listed("orders--west"), "orders.west.example.com");
+        sites.await("west", listed("orders--east"), "orders.east.example.com");
+        sites.await("east", called("orders"), Wan.PODS + 4);
+        assertThat(call("east")).isEqualTo("200 east");
 
-        sites.deregister("eu", "orders", 4);
-        sites.await("eu", called("orders"), "orders.us.example.com");
-        sites.await("us", listed("orders--eu"), "");
+        sites.deregister("east", "orders", 4);
+        sites.await("east", called("orders"), "orders.west.example.com");
+        sites.await("west", listed("orders--east"), "");
         // A new bridge does not answer at once.
-        RealCluster.await("us answers", () -> call("eu").equals("200 us"), () -> logs);
+        RealCluster.await("west answers", () -> call("east").equals("200 west"), () -> logs);
 
-        sites.register("eu", "orders", 4);
-        sites.await("us", listed("orders--eu"), "orders.eu.example.com");
+        sites.register("east", "orders", 4);
+        sites.await("west", listed("orders--east"), "orders.east.example.com");
     }
 
     /** Each site then sends its calls to the other. */
     private void theServiceEndsInBothSitesUnknownToTheOther() {
         sites.wan().closePort(Wan.LINK_PORT);
-        sites.await("eu", state("us"), "DISCONNECTED");
-        sites.await("us", state("eu"), "DISCONNECTED");
-        sites.deregister("eu", "orders", 4);
-        sites.deregister("us", "orders", 4);
-        sites.await("eu", called("orders"), "orders.us.example.com");
-        sites.await("us", called("orders"), "orders.eu.example.com");
-        sites.await("eu", called("orders--eu"), "");
-        sites.await("us", called("orders--us"), "");
+        sites.await("east", state("west"), "DISCONNECTED");
+        sites.await("west", state("east"), "DISCONNECTED");
+        sites.deregister("east", "orders", 4);
+        sites.deregister("west", "orders", 4);
+        sites.await("east", called("orders"), "orders.west.example.com");
+        sites.await("west", called("orders"), "orders.east.example.com");
+        sites.await("east", called("orders--east"), "");
+        sites.await("west", called("orders--west"), "");
     }
 
     /** Calls orders, and checks that the ingresses have got no more requests than were sent. */
@@ -139,7 +139,7 @@ class IngressIT {
     }
 
     private int requests() {
-        return requests("eu").size() + requests("us").size();
+        return requests("east").size() + requests("west").size();
     }
 
     private List<String> requests(String site) {
@@ -160,10 +160,11 @@ class IngressIT {
                 %1$s1 shop-gossip
                 %1$s2 shop-gossip
                 %1$s3 shop-gossip
-                %2$s link.eu.example.com orders.eu.example.com
-                %3$s link.us.example.com orders.us.example.com
+                %2$s link.east.example.com orders.east.example.com
+                %3$s link.west.example.com orders.west.example.com
                 """
-                        .formatted(Wan.PODS, sites.hosts("eu", FRONT), sites.hosts("us", FRONT)));
+                        .formatted(
+                                Wan.PODS, sites.hosts("east", FRONT), sites.hosts("west", FRONT)));
         for (String site : SITES) {
             Manifest manifest = Manifest.read("sites-" + site + ".yaml");
             String front = sites.hosts(site, FRONT);
@@ -175,8 +176,8 @@ class IngressIT {
             startNginx(site, manifest.object("Ingress", "orders").text("spec.rules.0.host"));
         }
         sites.awaitStarted();
-        sites.await("eu", links("us"), "2");
-        sites.await("us", links("eu"), "2");
+        sites.await("east", links("west"), "2");
+        sites.await("west", links("east"), "2");
     }
 
     /** Changes only what Kubernetes would provide: the pod's address, the files, and DNS. */
@@ -193,7 +194,7 @@ class IngressIT {
         command.replaceAll(it -> it.replace("$(POD_IP)", Wan.PODS + pod));
         command.replaceAll(
                 it ->
-                        it.replace("/etc/link-tls/tls.", "/etc/link-tls/" + site + ".")
+                        it.replace("/etc/link-tls/tls.", "/etc/link-tls/" + site + "-tls.")
                                 .replace("/etc/link-tls", sites.directory().toString()));
         for (Manifest mount : agent.at("volumeMounts").list()) {
             String secret = spec.at("volumes").named(mount.text("name")).text("secret.secretName");
@@ -205,14 +206,12 @@ class IngressIT {
     }
 
     /** Runs the commands of the guide. */
-    private void createCertificates() throws IOException {
-        String commands =
-                Stream.of(Files.readString(Path.of("../../docs/guide/sites.md")).split("```"))
-                        .filter(it -> it.contains("openssl req"))
-                        .findFirst()
-                        .orElseThrow();
+    private void createCertificates() {
+        GuidePage page = new GuidePage("sites.md", IngressIT.class);
+        String commands = page.block("openssl req").text();
+        page.assertAllBlocksUsed();
         Shell.Result result =
-                Shell.run("", List.of("sh", "-ec", "cd " + sites.directory() + commands));
+                Shell.run("", List.of("sh", "-ec", "cd " + sites.directory() + "\n" + commands));
         assertThat(result.exitCode()).as(result.output()).isZero();
     }
 

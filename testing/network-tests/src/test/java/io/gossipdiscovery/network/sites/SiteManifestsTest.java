@@ -10,7 +10,7 @@ import java.io.IOException;
 /** The objects of the manifests fit each other. {@link IngressIT} runs their agents. */
 class SiteManifestsTest {
     @ParameterizedTest
-    @ValueSource(strings = {"sites-eu.yaml", "sites-us.yaml"})
+    @ValueSource(strings = {"sites-east.yaml", "sites-west.yaml"})
     void selectorsAndPortsLeadToTheAgents(String file) throws IOException {
         Manifest manifest = Manifest.read(file);
         Manifest deployment = manifest.object("Deployment", "shop-link").at("spec");
@@ -37,7 +37,7 @@ class SiteManifestsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"sites-eu.yaml", "sites-us.yaml"})
+    @ValueSource(strings = {"sites-east.yaml", "sites-west.yaml"})
     void theyFitTheManifestOfTheApplication(String file) throws IOException {
         Manifest manifest = Manifest.read(file);
         Manifest application = Manifest.read("kubernetes.yaml");

@@ -1,13 +1,13 @@
-# The link of the site "eu" to the site "us", which is another Kubernetes cluster. Apply it beside kubernetes.yaml, in the namespace "shop".
-# sites-us.yaml is the other side. Pods of one cluster need not reach those of the other: calls go through its Ingress.
+# The link of the site "west" to the site "east", which is another Kubernetes cluster. Apply it beside kubernetes.yaml, in the namespace "shop".
+# sites-east.yaml is the other side. Pods of one cluster need not reach those of the other: calls go through its Ingress.
 #
 # First create one key for the link, and give it to both clusters. It is not the key of either cluster:
-#   openssl rand -base64 32 > eu-us
-#   kubectl --context eu --namespace shop create secret generic link-eu-us --from-file=key=eu-us
-#   kubectl --context us --namespace shop create secret generic link-eu-us --from-file=key=eu-us
-# The link uses mutual TLS. Create a certificate with the DNS name "eu", as the guide "Several sites" shows, or let cert-manager do so:
-#   kubectl --context eu --namespace shop create secret generic link-tls --from-file=tls.crt=eu.crt --from-file=tls.key=eu.key --from-file=ca.crt
-# Then let link.eu.example.com resolve to the Service shop-link, and orders.eu.example.com to the Ingress.
+#   openssl rand -base64 32 > east-west
+#   kubectl --context east --namespace shop create secret generic link-east-west --from-file=key=east-west
+#   kubectl --context west --namespace shop create secret generic link-east-west --from-file=key=east-west
+# The link uses mutual TLS. Create a certificate with the DNS name "west", as the guide "Several sites" shows, or let cert-manager do so:
+#   kubectl --context west --namespace shop create secret generic link-tls --from-file=tls.crt=west-tls.crt --from-file=tls.key=west-tls.key --from-file=ca.crt
+# Then let link.west.example.com resolve to the Service shop-link, and orders.west.example.com to the Ingress.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -52,15 +52,15 @@ spec:
             - --bind-port=7946
             - --seed=dns:shop-gossip
             - --key-file=/etc/gossip/key
-            - --site=eu
+            - --site=west
             - --site-listen=$(POD_IP):7950
-            - --site-address=http://{service}.eu.example.com    # use https unless the network between the sites is private
+            - --site-address=http://{service}.west.example.com    # use https unless the network between the sites is private
             - --site-tls-certificate=/etc/link-tls/tls.crt
             - --site-tls-key=/etc/link-tls/tls.key
             - --site-tls-trust=/etc/link-tls/ca.crt
-            - --link=us
-            - --url=https://link.us.example.com:7950
-            - --link-key-file=/etc/link-eu-us/key
+            - --link=east
+            - --url=https://link.east.example.com:7950
+            - --link-key-file=/etc/link-east-west/key
             - --export=orders
             - --failover=orders
           securityContext:
@@ -80,7 +80,7 @@ spec:
               mountPath: /etc/link-tls
               readOnly: true
             - name: link-key
-              mountPath: /etc/link-eu-us
+              mountPath: /etc/link-east-west
               readOnly: true
           ports:
             - name: link
@@ -115,7 +115,7 @@ spec:
             defaultMode: 0440
         - name: link-key
           secret:
-            secretName: link-eu-us
+            secretName: link-east-west
             defaultMode: 0440
 ---
 # The policy in kubernetes.yaml also selects the agents, and does not allow the port of the link.
@@ -176,7 +176,7 @@ metadata:
   name: orders
 spec:
   rules:
-    - host: orders.eu.example.com
+    - host: orders.west.example.com
       http:
         paths:
           - path: /

@@ -1,13 +1,13 @@
-# The link of the site "us" to the site "eu", which is another Kubernetes cluster. Apply it beside kubernetes.yaml, in the namespace "shop".
-# sites-eu.yaml is the other side. Pods of one cluster need not reach those of the other: calls go through its Ingress.
+# The link of the site "east" to the site "west", which is another Kubernetes cluster. Apply it beside kubernetes.yaml, in the namespace "shop".
+# sites-west.yaml is the other side. Pods of one cluster need not reach those of the other: calls go through its Ingress.
 #
 # First create one key for the link, and give it to both clusters. It is not the key of either cluster:
-#   openssl rand -base64 32 > eu-us
-#   kubectl --context eu --namespace shop create secret generic link-eu-us --from-file=key=eu-us
-#   kubectl --context us --namespace shop create secret generic link-eu-us --from-file=key=eu-us
-# The link uses mutual TLS. Create a certificate with the DNS name "us", as the guide "Several sites" shows, or let cert-manager do so:
-#   kubectl --context us --namespace shop create secret generic link-tls --from-file=tls.crt=us.crt --from-file=tls.key=us.key --from-file=ca.crt
-# Then let link.us.example.com resolve to the Service shop-link, and orders.us.example.com to the Ingress.
+#   openssl rand -base64 32 > east-west
+#   kubectl --context east --namespace shop create secret generic link-east-west --from-file=key=east-west
+#   kubectl --context west --namespace shop create secret generic link-east-west --from-file=key=east-west
+# The link uses mutual TLS. Create a certificate with the DNS name "east", as the guide "Several sites" shows, or let cert-manager do so:
+#   kubectl --context east --namespace shop create secret generic link-tls --from-file=tls.crt=east-tls.crt --from-file=tls.key=east-tls.key --from-file=ca.crt
+# Then let link.east.example.com resolve to the Service shop-link, and orders.east.example.com to the Ingress.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -52,15 +52,15 @@ spec:
             - --bind-port=7946
             - --seed=dns:shop-gossip
             - --key-file=/etc/gossip/key
-            - --site=us
+            - --site=east
             - --site-listen=$(POD_IP):7950
-            - --site-address=http://{service}.us.example.com    # use https unless the network between the sites is private
+            - --site-address=http://{service}.east.example.com    # use https unless the network between the sites is private
             - --site-tls-certificate=/etc/link-tls/tls.crt
             - --site-tls-key=/etc/link-tls/tls.key
             - --site-tls-trust=/etc/link-tls/ca.crt
-            - --link=eu
-            - --url=https://link.eu.example.com:7950
-            - --link-key-file=/etc/link-eu-us/key
+            - --link=west
+            - --url=https://link.west.example.com:7950
+            - --link-key-file=/etc/link-east-west/key
             - --export=orders
             - --failover=orders
           securityContext:
@@ -80,7 +80,7 @@ spec:
               mountPath: /etc/link-tls
               readOnly: true
             - name: link-key
-              mountPath: /etc/link-eu-us
+              mountPath: /etc/link-east-west
               readOnly: true
           ports:
             - name: link
@@ -115,7 +115,7 @@ spec:
             defaultMode: 0440
         - name: link-key
           secret:
-            secretName: link-eu-us
+            secretName: link-east-west
             defaultMode: 0440
 ---
 # The policy in kubernetes.yaml also selects the agents, and does not allow the port of the link.
@@ -176,7 +176,7 @@ metadata:
   name: orders
 spec:
   rules:
-    - host: orders.us.example.com
+    - host: orders.east.example.com
       http:
         paths:
           - path: /

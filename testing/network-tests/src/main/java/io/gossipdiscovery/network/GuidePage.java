@@ -1,0 +1,90 @@
+package io.gossipdiscovery.network;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The code blocks of a page in {@code docs/guide} whose marker names a given test class. */
+public final class GuidePage {
+    /** A marker, its block, and the sample output if that follows directly. */
+    private static final Pattern BLOCK =
+            Pattern.compile(
+                    "<!-- test: ([^\n]+) -->\n```\\w+\n(.*?)```\n(?:\n```text\n(.*?)```)?",
+                    Pattern.DOTALL);
+
+    /** What differs between runs: times, durations, generated ids and the marks of keys. */
+    private static final Pattern VARIABLE =
+            Pattern.compile("[\\d-]{10}T[\\d:.]+Z|[\\d.]+ ms|-[0-9a-f]{8}\\b|\"[0-9a-f]{2}\"");
+
+    private final List<Block> blocks;
+    private final Set<Block> used = ConcurrentHashMap.newKeySet();
+
+    /**
+     * A code block.
+     *
+     * @param sample the output that the page shows for it, or empty. "..." stands for any text
+     */
+    public record Block(String text, String sample) {
+        /** Fails unless the output contains each line of the sample. */
+        public void assertSampleIsIn(String output) {
+            List<String> lines = output.lines().map(GuidePage::normalize).toList();
+            for (String expected : sample.lines().filter(it -> !it.isBlank()).toList()) {
+                String pattern =
+                        Stream.of(normalize(expected).split(" ?\\.{3} ?", -1))
+                                .map(Pattern::quote)
+                                .collect(Collectors.joining(".*"));
+                if (lines.stream().noneMatch(line -> line.matches(pattern))) {
+                    throw new AssertionError(
+                            "The guide shows '%s', but%n%sprinted:%n%s"
+                                    .formatted(expected, text, output));
+                }
+            }
+        }
+    }
+
+    public GuidePage(String file, Class<?> test) {
+        try {
+            String name = test.getSimpleName();
+            blocks =
+                    BLOCK.matcher(Files.readString(Path.of("../../docs/guide", file)))
+                            .results()
+                            .filter(it -> List.of(it.group(1).split(", ")).contains(name))
+                            .map(it -> new Block(it.group(2), Objects.toString(it.group(3), "")))
+                            .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns the first block that contains a text, and counts it as used. */
+    public Block block(String part) {
+        Block block =
+                blocks.stream()
+                        .filter(it -> it.text.contains(part))
+                        .findFirst()
+                        .orElseThrow(() -> new AssertionError("No block contains: " + part));
+        used.add(block);
+        return block;
+    }
+
+    /** Fails if the page names the test above a block that the test has not asked for. */
+    public void assertAllBlocksUsed() {
+        List<String> unused =
+                blocks.stream().filter(it -> !used.contains(it)).map(Block::text).toList();
+        if (!unused.isEmpty()) {
+            throw new AssertionError("These blocks were not run:\n" + String.join("\n", unused));
+        }
+    }
+
+    private static String normalize(String line) {
+        return VARIABLE.matcher(line).replaceAll("*").replaceAll("\\s+", " ").strip();
+    }
+}
