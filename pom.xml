@@ -731,10 +731,19 @@
                 <module>testing/network-tests</module>
             </modules>
         </profile>
+        <!-- The commands of the guides, in network namespaces: ./dev guides -->
+        <profile>
+            <id>guide</id>
+            <modules>
+                <module>testing/network-tests</module>
+                <module>testing/guide-tests</module>
+            </modules>
+        </profile>
         <!-- The files in docs/deploy on a real Kubernetes and with Compose: ./dev kubernetes, ./dev compose -->
         <profile>
             <id>platform</id>
             <modules>
+                <module>testing/network-tests</module>
                 <module>testing/platform-tests</module>
             </modules>
         </profile>

@@ -27,6 +27,19 @@ record Cluster(Command kubectl, Command script, @Nullable Lab lab) implements Au
         return cluster;
     }
 
+    /** Runs shell commands whose {@code kubectl} reaches this cluster, and returns their output. */
+    String shell(Path directory, String commands) {
+        Command env = lab == null ? Command.of("env") : LAB.with("run", "env");
+        return env.run(
+                "--chdir=" + directory.toAbsolutePath(),
+                "bash",
+                "-e",
+                "-o",
+                "pipefail",
+                "-c",
+                commands);
+    }
+
     private static boolean isGiven() {
         return !System.getenv().getOrDefault("KUBECONFIG", "").isEmpty();
     }

@@ -18,7 +18,7 @@ class ManifestsIT {
         Traffic traffic = shop.callOrders();
         List<String> orders = shop.awaitOrders();
 
-        try (Namespace team = new Namespace(shop.cluster(), "shop-team", shop.key())) {
+        try (Namespace team = Namespace.create(shop.cluster(), "shop-team", shop.key())) {
             team.apply("kubernetes.yaml");
             List<String> both = new ArrayList<>(orders);
             both.addAll(team.awaitReady(Shop.ORDERS, Shop.REPLICAS));
@@ -40,7 +40,7 @@ class ManifestsIT {
     /** {@code IngressIT} in the network tests runs the agents of these files. */
     @Test
     void kubernetesAcceptsTheManifestsOfTheSites(Shop shop) {
-        for (String file : List.of("sites-eu.yaml", "sites-us.yaml")) {
+        for (String file : List.of("sites-east.yaml", "sites-west.yaml")) {
             String path = Namespace.MANIFESTS.resolve(file).toString();
             // A pod that breaks the namespace's security standard causes a warning.
             shop.namespace()

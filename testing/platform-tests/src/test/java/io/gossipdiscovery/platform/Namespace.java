@@ -18,17 +18,23 @@ final class Namespace implements AutoCloseable {
     private final String name;
     private final Command kubectl;
 
+    /** Takes over a namespace that the test has just created. */
+    Namespace(Cluster cluster, String name) {
+        this.name = name;
+        this.kubectl = cluster.kubectl().with("--namespace", name);
+        // Kubernetes now rejects pods that may run as root or have any privilege.
+        kubectl("label", "namespace", name, "pod-security.kubernetes.io/enforce=restricted");
+    }
+
     /**
      * Follows the first lines of {@code kubernetes.yaml}. Fails if the namespace exists, so the
      * tests never change or delete one that belongs to somebody else.
      */
-    Namespace(Cluster cluster, String name, String key) {
-        this.name = name;
-        this.kubectl = cluster.kubectl().with("--namespace", name);
-        kubectl("create", "namespace", name);
-        // Kubernetes now rejects pods that may run as root or have any privilege.
-        kubectl("label", "namespace", name, "pod-security.kubernetes.io/enforce=restricted");
-        setKeys("shop-gossip", key);
+    static Namespace create(Cluster cluster, String name, String key) {
+        cluster.kubectl().run("create", "namespace", name);
+        Namespace namespace = new Namespace(cluster, name);
+        namespace.setKeys("shop-gossip", key);
+        return namespace;
     }
 
     String kubectl(String... arguments) {

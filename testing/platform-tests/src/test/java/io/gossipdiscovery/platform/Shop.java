@@ -19,8 +19,7 @@ final class Shop implements AutoCloseable {
     /** Starts all pods at once, and does not wait for them. */
     Shop(Cluster cluster) {
         this.cluster = cluster;
-        namespace = new Namespace(cluster, "shop", key);
-        namespace.apply("kubernetes.yaml");
+        namespace = KubernetesGuideIT.deploy(cluster, key);
         namespace.addApplication("storefront");
         namespace.kubectl("apply", "--filename", "src/test/resources/control.yaml");
     }

@@ -14,11 +14,11 @@ import java.util.List;
 /** No pod gets calls by gossip that Kubernetes withholds from it. */
 @ExtendWith(KubernetesExtension.class)
 class WithheldTrafficIT {
-    private static final String BLUE = "app=payments,color=blue";
-    private static final String GREEN = "app=payments,color=green";
+    static final String BLUE = "app=payments,color=blue";
+    static final String GREEN = "app=payments,color=green";
 
     /** The replicas of each color in {@code blue-green.yaml}. */
-    private static final int REPLICAS = 2;
+    static final int REPLICAS = 2;
 
     @Test
     void aPodThatIsNotReadyGetsNoCalls(Shop shop) {
@@ -40,26 +40,6 @@ class WithheldTrafficIT {
                 "the pod that is not ready",
                 List.of(sick),
                 traffic.stopAndAssertNoneFailed().from(from).before(until));
-    }
-
-    /** Follows the first two steps in {@code blue-green.yaml}. */
-    @Test
-    void aPreviewGetsNoCallsUntilItIsPromoted(Shop shop) {
-        Namespace namespace = shop.namespace();
-        shop.awaitOrders();
-        namespace.apply("blue-green.yaml");
-        // The calls begin before the pods start, so that no call to a starting preview is missed.
-        Traffic traffic = shop.call("payments");
-        List<String> blue = namespace.awaitReady(BLUE, REPLICAS);
-        List<String> green = namespace.awaitReady(GREEN, REPLICAS);
-        traffic.countOnceServedBy(blue).continueFor(4);
-
-        int promotion = traffic.round();
-        switchColors(namespace, traffic, BLUE, GREEN);
-
-        traffic.stopAndAssertNoneFailed();
-        assertGetNoCalls("the preview", green, traffic.callsFrom(0).before(promotion));
-        removePayments(namespace);
     }
 
     @Test
@@ -103,12 +83,12 @@ class WithheldTrafficIT {
         traffic.awaitServedBy(Pod.names(namespace.pods(to)));
     }
 
-    private static void assertGetNoCalls(String who, List<String> pods, Calls calls) {
+    static void assertGetNoCalls(String who, List<String> pods, Calls calls) {
         calls.answered().print("calls to " + who, all -> all.answeredBy(pods));
         assertThat(calls.on(GOSSIP).instances()).isNotEmpty().doesNotContainAnyElementsOf(pods);
     }
 
-    private static void removePayments(Namespace namespace) {
+    static void removePayments(Namespace namespace) {
         namespace.kubectl(
                 "delete", "--filename", Namespace.MANIFESTS.resolve("blue-green.yaml").toString());
         namespace.awaitReady("app=payments", 0);

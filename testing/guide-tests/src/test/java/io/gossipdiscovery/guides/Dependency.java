@@ -1,0 +1,24 @@
+package io.gossipdiscovery.guides;
+
+import java.nio.file.Path;
+
+/** A library on the class path of the tests that an application gets only if it asks for it. */
+enum Dependency {
+    STARTER("gossip-discovery-(core|spring-boot-starter)"),
+    BRIDGE("gossip-discovery-bridge"),
+    MIGRATION("gossip-discovery-migration"),
+    VERIFIED_NAMES("gossip-discovery-verified-names"),
+    EUREKA_CLIENT("spring-cloud-netflix-eureka-client|eureka-(client|core)-\\d"),
+    EUREKA_SERVER(".*(eureka-server|jersey|freemarker)"),
+    CONSUL(".*consul");
+
+    private final String jarPrefix;
+
+    Dependency(String jarPrefix) {
+        this.jarPrefix = jarPrefix;
+    }
+
+    boolean includes(Path jar) {
+        return jar.getFileName().toString().matches("(" + jarPrefix + ").*");
+    }
+}

@@ -1,0 +1,57 @@
+package io.gossipdiscovery.guides;
+
+import io.gossipdiscovery.network.GuidePage;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.TestInstance;
+
+/**
+ * Follows one page of the guides. Each test gets a new network, and together the tests must run
+ * every block that names their class.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+abstract class GuideWalkthrough {
+    /** For the pages that refer to secure.md for the key. */
+    static final String CREATE_KEY = "openssl rand -base64 32 > cluster.key";
+
+    final GuidePage page;
+    Network network;
+
+    private final String[] programs;
+
+    GuideWalkthrough(String file, String... programs) {
+        this.page = new GuidePage(file, getClass());
+        this.programs = programs;
+    }
+
+    @BeforeEach
+    void openNetwork(TestInfo test) {
+        Network.assumeAvailable(programs);
+        network = new Network(test.getTestMethod().orElseThrow().getName());
+    }
+
+    @AfterEach
+    void closeNetwork() {
+        if (!isSkipped()) {
+            network.close();
+        }
+    }
+
+    @AfterAll
+    void allBlocksHaveRun() {
+        if (!isSkipped()) {
+            page.assertAllBlocksUsed();
+        }
+    }
+
+    Machine on(String address) {
+        return network.machine(address);
+    }
+
+    private boolean isSkipped() {
+        return network == null;
+    }
+}

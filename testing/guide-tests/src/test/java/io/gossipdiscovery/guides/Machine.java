@@ -1,0 +1,106 @@
+package io.gossipdiscovery.guides;
+
+import static io.gossipdiscovery.guides.Network.eventually;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossipdiscovery.network.GuidePage.Block;
+import io.gossipdiscovery.network.Namespace;
+import io.gossipdiscovery.network.Shell;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** A network namespace in which a test does what the reader would do in a terminal. */
+final class Machine {
+    private final Network network;
+    private final Namespace namespace;
+    private final String address;
+    private final List<Server> servers = new ArrayList<>();
+
+    Machine(Network network, Namespace namespace, String address) {
+        this.network = network;
+        this.namespace = namespace;
+        this.address = address;
+    }
+
+    /** Runs a script to its end, whether or not it succeeds. */
+    Shell.Result attempt(String script) {
+        Shell.Result result = Shell.run("", namespace.inside(network.bash(script)));
+        network.log(address, "$ " + script.strip() + "\n" + result.output());
+        return result;
+    }
+
+    /** Runs a script that must succeed, and returns its output. */
+    String run(String script) {
+        Shell.Result result = attempt(script);
+        assertThat(result.exitCode()).as("%s%n%s", script, result.output()).isZero();
+        return result.output();
+    }
+
+    /** Runs a block, which must succeed and print what the page shows. */
+    String run(Block block) {
+        String output = run(block.text());
+        block.assertSampleIsIn(output);
+        return output;
+    }
+
+    /** Repeats a block until it succeeds and prints what the page shows. */
+    void check(Block block) {
+        eventually(() -> run(block));
+    }
+
+    /**
+     * Like {@link #check}, for a command whose exit code reports a problem that the page expects.
+     */
+    void checkOutput(Block block) {
+        eventually(() -> block.assertSampleIsIn(attempt(block.text()).output()));
+    }
+
+    /** Starts a script that keeps running, and returns at once. */
+    Server start(String script) {
+        network.log(address, "$ " + script.strip());
+        Server server =
+                new Server(
+                        namespace.inside(network.bash(script)), line -> network.log(address, line));
+        servers.add(server);
+        return server;
+    }
+
+    /** Starts a block that keeps running, and waits for the output that the page shows. */
+    Server start(Block block) {
+        Server server = start(block.text());
+        eventually(() -> block.assertSampleIsIn(server.output()));
+        return server;
+    }
+
+    /** Starts {@link Application} with some YAML documents as its settings, and returns at once. */
+    Server startApplication(String name, Set<Dependency> dependencies, String... settings) {
+        String jar = "%s-%s-%d.jar".formatted(name, address, servers.size());
+        ApplicationJar.write(network.directory().resolve(jar), name, dependencies, settings);
+        return start("java -jar " + jar);
+    }
+
+    /** Drops all new connections from other machines unless one of these nftables rules matches. */
+    void allowOnly(String... rules) {
+        namespace.runOrFail(
+                """
+                table ip firewall {
+                  chain input {
+                    type filter hook input priority 0; policy drop;
+                    iif lo accept
+                    ct state established,related accept
+                    %s accept
+                  }
+                }
+                """
+                        .formatted(String.join(" accept\n", rules)),
+                List.of(Shell.tool("nft"), "-f", "-"));
+    }
+
+    void close() {
+        servers.forEach(Server::kill);
+        namespace.close();
+    }
+}

@@ -1,0 +1,61 @@
+package io.gossipdiscovery.platform;
+
+import static io.gossipdiscovery.platform.WithheldTrafficIT.BLUE;
+import static io.gossipdiscovery.platform.WithheldTrafficIT.GREEN;
+import static io.gossipdiscovery.platform.WithheldTrafficIT.REPLICAS;
+import static io.gossipdiscovery.platform.WithheldTrafficIT.assertGetNoCalls;
+import static io.gossipdiscovery.platform.WithheldTrafficIT.removePayments;
+
+import io.gossipdiscovery.network.GuidePage;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+import java.nio.file.Path;
+import java.util.List;
+
+/** Runs the {@code kubectl} commands of deploy.md. */
+@ExtendWith(KubernetesExtension.class)
+class KubernetesGuideIT {
+    private static final GuidePage PAGE = new GuidePage("deploy.md", KubernetesGuideIT.class);
+
+    /** Runs the first commands of the guide, with which the {@link Shop} of all tests begins. */
+    static Namespace deploy(Cluster cluster, String key) {
+        String writeKey = "echo " + key + " > cluster.key\n";
+        cluster.shell(Path.of("target"), writeKey + PAGE.block("create namespace").text());
+        Namespace namespace = new Namespace(cluster, "shop");
+        run(cluster, "kubernetes.yaml");
+        return namespace;
+    }
+
+    @Test
+    void thePodsJoinAndAPreviewGetsNoCallsUntilItIsPromoted(Shop shop) {
+        Cluster cluster = shop.cluster();
+        Namespace namespace = shop.namespace();
+        shop.awaitOrders();
+        run(cluster, "rollout status");
+
+        run(cluster, "blue-green.yaml");
+        // The calls begin before the pods start, so that no call to a starting preview is missed.
+        Traffic traffic = shop.call("payments");
+        List<String> blue = namespace.awaitReady(BLUE, REPLICAS);
+        List<String> green = namespace.awaitReady(GREEN, REPLICAS);
+        traffic.countOnceServedBy(blue).continueFor(4);
+
+        int promotion = traffic.round();
+        run(cluster, "color=green");
+        traffic.awaitServedBy(Pod.names(namespace.pods("app=payments")));
+        run(cluster, "color=blue");
+        traffic.awaitServedBy(green);
+
+        traffic.stopAndAssertNoneFailed();
+        assertGetNoCalls("the preview", green, traffic.callsFrom(0).before(promotion));
+        removePayments(namespace);
+        PAGE.assertAllBlocksUsed();
+    }
+
+    private static void run(Cluster cluster, String partOfBlock) {
+        GuidePage.Block block = PAGE.block(partOfBlock);
+        block.assertSampleIsIn(cluster.shell(Namespace.MANIFESTS, block.text()));
+    }
+}
