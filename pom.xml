@@ -6,7 +6,7 @@
 
     <groupId>io.gossipdiscovery</groupId>
     <artifactId>gossip-discovery-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
     <packaging>pom</packaging>
 
     <name>gossip-discovery</name>
@@ -54,7 +54,7 @@
         <maven.compiler.release>17</maven.compiler.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <!-- Fixed, so that the same sources make the same bytes. -->
-        <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
+        <project.build.outputTimestamp>2026-12-28T04:35:43Z</project.build.outputTimestamp>
         <!-- Off under a JDK newer than the one we compile for: see the profile at the end. -->
         <warnings.fail>true</warnings.fail>
         <lint>all</lint>

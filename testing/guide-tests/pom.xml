@@ -6,7 +6,7 @@
     <parent>
         <groupId>io.gossipdiscovery</groupId>
         <artifactId>gossip-discovery-parent</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>0.1.0</version>
         <relativePath>../../pom.xml</relativePath>
     </parent>
 
@@ -70,6 +70,11 @@
         <dependency>
             <groupId>io.gossipdiscovery</groupId>
             <artifactId>gossip-discovery-bridge</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.gossipdiscovery</groupId>
+            <artifactId>gossip-discovery-spring-cloud-bus</artifactId>
             <scope>test</scope>
         </dependency>
         <dependency>

@@ -6,7 +6,7 @@
     <parent>
         <groupId>io.gossipdiscovery</groupId>
         <artifactId>benchmark-peers</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>0.1.0</version>
     </parent>
 
     <artifactId>benchmark-zookeeper</artifactId>

@@ -206,17 +206,20 @@ final class Cluster implements AutoCloseable {
         members.get(id).held().hold(held, holding);
     }
 
-    /** Lets the member of an instance report a link from the site eu to another one. */
+    /** Lets the member of an instance report a link from the site east to another one. */
     void link(String id, String site, SiteLink.State state, String problem) {
-        int order = site.equals("us") ? 0 : 1;
+        int order = site.equals("west") ? 0 : 1;
         Duration roundTrip = Duration.ofMillis(82 + 90 * order);
         members.get(id)
                 .held()
                 .announce(
-                        new SiteLink("eu", site, order, state, Instant.now(), roundTrip, problem));
+                        new SiteLink(
+                                "east", site, order, state, Instant.now(), roundTrip, problem));
     }
 
-    /** Lets the member of an instance hold the imports of a service such as {@code orders--us}. */
+    /**
+     * Lets the member of an instance hold the imports of a service such as {@code orders--west}.
+     */
     void imports(String id, String service, int count, Instance.Remote remote) {
         for (int i = 1; i <= count; i++) {
             String host = "10.9.%d.%d".formatted(i / 250, i % 250 + 1);

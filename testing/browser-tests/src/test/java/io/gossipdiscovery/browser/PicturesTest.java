@@ -101,11 +101,11 @@ class PicturesTest {
         cluster.awaitCallable(15);
         cluster.need("orders-1", 6);
         for (String edge : List.of("edge-1", "edge-2")) {
-            cluster.link(edge, "us", SiteLink.State.LINKED, "");
-            cluster.link(edge, "ap", SiteLink.State.DISCONNECTED, "ap uses another key");
-            cluster.imports(edge, "ledger", 3, new Instance.Remote("us", true, false, 0));
-            cluster.imports(edge, "orders", 8, new Instance.Remote("us", false, true, 0));
-            cluster.imports(edge, "orders", 4, new Instance.Remote("ap", false, true, 0));
+            cluster.link(edge, "west", SiteLink.State.LINKED, "");
+            cluster.link(edge, "south", SiteLink.State.DISCONNECTED, "south uses another key");
+            cluster.imports(edge, "ledger", 3, new Instance.Remote("west", true, false, 0));
+            cluster.imports(edge, "orders", 8, new Instance.Remote("west", false, true, 0));
+            cluster.imports(edge, "orders", 4, new Instance.Remote("south", false, true, 0));
         }
         browser.open(cluster.url("/actuator/gossip"));
 

@@ -60,10 +60,10 @@ class ProblemsOnThePageTest {
                 ProblemKind.TCP_BLOCKED,
                 "Large events and metadata do not reach 10.1.0.2:7946.");
         awaitHeadline(CALM, "TCP carries no data for stock-1.", "tcp");
-        cluster.link("edge-1", "us", State.LINKED, "cannot connect to stock in us");
+        cluster.link("edge-1", "west", State.LINKED, "cannot connect to stock in west");
         awaitHeadline(
                 CALM,
-                "Site us is not fully usable. Reason: cannot connect to stock in us.",
+                "Site west is not fully usable. Reason: cannot connect to stock in west.",
                 "site");
         cluster.keepFailing("stock");
         cluster.kill("agent-1");

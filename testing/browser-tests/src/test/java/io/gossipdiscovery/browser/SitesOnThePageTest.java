@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /** The page of an application that is no link node shows the other sites. */
 @RequiresChromium
 class SitesOnThePageTest {
-    private static final String MARKUP = "<img src=x onerror=alert(1)> *us* uses another key";
+    private static final String MARKUP = "<img src=x onerror=alert(1)> *west* uses another key";
 
     private final Cluster cluster = new Cluster();
     private final Browser browser = new Browser();
@@ -30,45 +30,45 @@ class SitesOnThePageTest {
         browser.open(cluster.url("/actuator/gossip"));
         browser.await("main:not(:has(#sites))", "3 services are up. 5 instances can be called.");
 
-        cluster.link("edge-1", "us", State.LINKED, "");
-        cluster.imports("edge-1", "orders", 6, new Instance.Remote("us", false, true, 0));
-        cluster.imports("edge-1", "ledger", 2042, new Instance.Remote("us", true, false, 0));
+        cluster.link("edge-1", "west", State.LINKED, "");
+        cluster.imports("edge-1", "orders", 6, new Instance.Remote("west", false, true, 0));
+        cluster.imports("edge-1", "ledger", 2042, new Instance.Remote("west", true, false, 0));
         browser.await(".sites", "2 services, 2,048 instances");
         browser.await(".sites", "round trip 82 ms. Link node: edge-1.Only one link node works.");
-        browser.await(".sites", "orders--us 6 instances for failover: all on standby.");
+        browser.await(".sites", "orders--west 6 instances for failover: all on standby.");
         browser.await("main:not(:has(#not-called))", "3 services are up. 5 instances can be");
-        browser.await("header", "production in eu");
+        browser.await("header", "production in east");
 
-        cluster.link("edge-1", "us", State.LINKED, "us does not export stock");
-        browser.await("h1", "Site us is not fully usable. Reason: us does not export stock.");
+        cluster.link("edge-1", "west", State.LINKED, "west does not export stock");
+        browser.await("h1", "Site west is not fully usable. Reason: west does not export stock.");
 
-        cluster.link("edge-1", "us", State.DISCONNECTED, MARKUP);
-        browser.await("h1", "Site us is disconnected. Reason: " + MARKUP);
+        cluster.link("edge-1", "west", State.DISCONNECTED, MARKUP);
+        browser.await("h1", "Site west is disconnected. Reason: " + MARKUP);
         browser.await(".sites .warning", MARKUP);
         browser.await(".sites", "all kept as a last resort, because the site is disconnected");
 
-        cluster.link("edge-1", "us", State.LINKED, "");
+        cluster.link("edge-1", "west", State.LINKED, "");
         cluster.kill("orders-2");
         cluster.kill("orders-3");
-        browser.await("h1:not(.alarm)", "orders spills over to us.");
-        browser.await(".large-tiles", "1 of 3 here, 67 % of calls go to us");
+        browser.await("h1:not(.alarm)", "orders spills over to west.");
+        browser.await(".large-tiles", "1 of 3 here, 67 % of calls go to west");
         browser.await(".sites", "2 in use, 4 on standby");
         assertThat(browser.accessibilityProblems()).isEmpty();
 
         cluster.leave("orders-1");
-        browser.await("h1:not(.alarm)", "orders fails over to us.");
-        browser.await(".large-tiles", "None here, all calls go to us");
+        browser.await("h1:not(.alarm)", "orders fails over to west.");
+        browser.await(".large-tiles", "None here, all calls go to west");
 
         browser.search("ledger");
         browser.await("h1", "Found 1 imported service.");
         browser.search("orders");
         cluster.kill("edge-1");
-        browser.await("h1.alarm", "all calls go to us as a last resort");
-        browser.await(".sites", "no link node of eu replies");
+        browser.await("h1.alarm", "all calls go to west as a last resort");
+        browser.await(".sites", "no link node of east replies");
 
-        cluster.failToCall("stock--us");
+        cluster.failToCall("stock--west");
         browser.search("stock");
-        browser.await("#not-called + ul", "No instance is imported from the site us");
+        browser.await("#not-called + ul", "No instance is imported from the site west");
         assertThat(browser.consoleMessages()).isEmpty();
     }
 }

@@ -33,13 +33,18 @@ final class ApplicationJar {
     static void write(Path file, String name, Set<Dependency> dependencies, String... settings) {
         Class<?> main =
                 dependencies.contains(EUREKA_SERVER) ? EurekaServer.class : Application.class;
+        String yaml =
+                "spring.application.name: " + name + "\n---\n" + String.join("\n---\n", settings);
+        write(file, main.getName(), classPath(dependencies), yaml);
+    }
+
+    static void write(Path file, String mainClass, String classPath, String yaml) {
         Manifest manifest = new Manifest();
         Attributes attributes = manifest.getMainAttributes();
         attributes.put(Attributes.Name.MANIFEST_VERSION, "1.0");
-        attributes.put(Attributes.Name.MAIN_CLASS, main.getName());
-        attributes.put(Attributes.Name.CLASS_PATH, classPath(dependencies));
-        String yaml =
-                "spring.application.name: " + name + "\n---\n" + String.join("\n---\n", settings);
+        attributes.put(Attributes.Name.MAIN_CLASS, mainClass);
+        attributes.put(Attributes.Name.CLASS_PATH, classPath);
+
         try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(file), manifest)) {
             jar.putNextEntry(new JarEntry("application.yaml"));
             jar.write(yaml.getBytes(StandardCharsets.UTF_8));
@@ -48,7 +53,7 @@ final class ApplicationJar {
         }
     }
 
-    private static String classPath(Set<Dependency> dependencies) {
+    static String classPath(Set<Dependency> dependencies) {
         List<Dependency> unwanted =
                 Stream.of(Dependency.values()).filter(it -> !dependencies.contains(it)).toList();
         return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))

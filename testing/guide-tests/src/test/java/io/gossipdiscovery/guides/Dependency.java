@@ -6,6 +6,7 @@ import java.nio.file.Path;
 enum Dependency {
     STARTER("gossip-discovery-(core|spring-boot-starter)"),
     BRIDGE("gossip-discovery-bridge"),
+    BUS(".*spring-cloud-(bus|stream|function)|spring-integration"),
     MIGRATION("gossip-discovery-migration"),
     VERIFIED_NAMES("gossip-discovery-verified-names"),
     EUREKA_CLIENT("spring-cloud-netflix-eureka-client|eureka-(client|core)-\\d"),

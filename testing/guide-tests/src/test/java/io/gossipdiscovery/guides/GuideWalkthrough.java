@@ -8,6 +8,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.TestInstance;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /**
  * Follows one page of the guides. Each test gets a new network, and together the tests must run
  * every block that names their class.
@@ -45,6 +48,11 @@ abstract class GuideWalkthrough {
         if (!isSkipped()) {
             page.assertAllBlocksUsed();
         }
+    }
+
+    /** Returns the texts of the blocks that contain these parts, one after the other. */
+    String text(String... parts) {
+        return Stream.of(parts).map(it -> page.block(it).text()).collect(Collectors.joining());
     }
 
     Machine on(String address) {

@@ -58,6 +58,11 @@ final class Machine {
         eventually(() -> block.assertSampleIsIn(attempt(block.text()).output()));
     }
 
+    /** Repeats a script until it succeeds and prints all of these texts. */
+    void awaitOutput(String script, String... texts) {
+        eventually(() -> assertThat(run(script)).contains(texts));
+    }
+
     /** Starts a script that keeps running, and returns at once. */
     Server start(String script) {
         network.log(address, "$ " + script.strip());

@@ -284,7 +284,9 @@ class LinksTest {
         first.close();
 
         awaitProblem(
-                eu, "us", "the link node of us has just started, or is cut off from its cluster");
+                eu,
+                "us",
+                "the link node of us has not found the applications of its cluster yet, or is cut off from them");
         assertThat(ids(eu, "orders--us")).containsExactly("orders-1");
         assertThat(count(withoutCluster, "requests.answered")).isZero();
         assertThat(count(importer, "polls.failed")).isPositive();

@@ -23,7 +23,7 @@ public enum PollFailure {
     NOT_READY(
             503,
             "This link node does not know its cluster.",
-            "the link node of %s has just started, or is cut off from its cluster"),
+            "the link node of %s has not found the applications of its cluster yet, or is cut off from them"),
     DAMAGED(400, "This poll is not valid.", "messages to or from %s are damaged"),
     REPLAYED(409, "This poll is a repetition.", "messages to or from %s are repeated on their way"),
     DISAGREES("the answers of %s do not match their hash"),

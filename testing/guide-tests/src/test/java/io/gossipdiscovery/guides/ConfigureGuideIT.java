@@ -1,0 +1,47 @@
+package io.gossipdiscovery.guides;
+
+import static io.gossipdiscovery.guides.Dependency.STARTER;
+
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.util.Set;
+
+class ConfigureGuideIT extends GuideWalkthrough {
+
+    ConfigureGuideIT() {
+        super("configure.md");
+    }
+
+    @Test
+    void otherMachinesSeeWhatTheApplicationRegisters() throws IOException {
+        ExampleCode.application(text("SeedSource", "RegistrationCustomizer", "ServiceRegistry"), "")
+                .build(
+                        network,
+                        "orders.jar",
+                        Set.of(STARTER),
+                        "spring.application.name: orders",
+                        text("cluster: shop", "track:", "orders-admin"));
+        on("10.0.0.8").run(CREATE_KEY);
+
+        on("10.0.0.8").start("java -jar orders.jar");
+        // This agent has no seeds, so only the SeedSource leads to it.
+        on("10.0.0.10").start("gossip agent --cluster shop --bind 0.0.0.0 --key-file cluster.key");
+        on("10.0.0.9")
+                .startApplication(
+                        "shop",
+                        Set.of(STARTER),
+                        text("cluster: shop"),
+                        "management.endpoints.web.exposure.include: gossip");
+
+        on("10.0.0.9")
+                .awaitOutput(
+                        "curl -fsS localhost:8080/actuator/gossip",
+                        "10.0.0.8:7946",
+                        "10.0.0.10:7946",
+                        "\"track\":\"stable\"",
+                        "\"2.4.0\"",
+                        "orders-admin",
+                        "reports-1");
+    }
+}

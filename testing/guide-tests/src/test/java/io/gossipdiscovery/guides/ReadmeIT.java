@@ -1,0 +1,28 @@
+package io.gossipdiscovery.guides;
+
+import static io.gossipdiscovery.guides.Dependency.STARTER;
+
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.util.Set;
+
+class ReadmeIT extends GuideWalkthrough {
+
+    ReadmeIT() {
+        super("../../README.md");
+    }
+
+    @Test
+    void twoInstancesFindAndCallEachOther() throws IOException {
+        ExampleCode.file(text("class OrdersApplication"))
+                .build(network, "orders.jar", Set.of(STARTER), text("spring.application.name"));
+        Machine laptop = on("10.0.0.8");
+
+        laptop.start("java -jar orders.jar");
+        laptop.start("java -jar orders.jar --server.port=8081");
+
+        laptop.awaitOutput(
+                text("curl"), "orders has 2 instances", "\"status\":\"UP\"", "\"port\":8081");
+    }
+}

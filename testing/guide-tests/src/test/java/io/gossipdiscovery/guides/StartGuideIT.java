@@ -1,0 +1,35 @@
+package io.gossipdiscovery.guides;
+
+import static io.gossipdiscovery.guides.Dependency.STARTER;
+
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+
+class StartGuideIT extends GuideWalkthrough {
+
+    StartGuideIT() {
+        super("start.md");
+    }
+
+    @Test
+    void theShopCallsOrdersAndSurvivesAKill() throws IOException {
+        ExampleCode.file(text("class OrdersApplication"))
+                .build(network, "orders.jar", Set.of(STARTER), text("name: orders"));
+        ExampleCode.file(text("class ShopApplication"))
+                .build(network, "shop.jar", Set.of(STARTER), text("name: shop"));
+        Machine laptop = on("10.0.0.8");
+
+        List<Server> servers = text("java -jar").lines().map(laptop::start).toList();
+        laptop.awaitOutput(
+                "curl -fsS localhost:8080/actuator/gossip/orders | jq -c '[.instances[].state]'",
+                "[\"UP\",\"UP\"]");
+        laptop.run(page.block("curl"));
+
+        servers.get(0).kill();
+        laptop.run(page.block("curl"));
+        servers.get(2).awaitOutput("orders at 127.0.0.1:8081 was declared dead");
+    }
+}

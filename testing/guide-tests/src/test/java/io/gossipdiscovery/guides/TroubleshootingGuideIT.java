@@ -1,0 +1,29 @@
+package io.gossipdiscovery.guides;
+
+import static io.gossipdiscovery.guides.Dependency.STARTER;
+
+import io.gossipdiscovery.network.GuidePage;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.Set;
+
+class TroubleshootingGuideIT extends GuideWalkthrough {
+
+    TroubleshootingGuideIT() {
+        super("troubleshooting.md");
+    }
+
+    @Test
+    void aMisspelledNameAndALonelyNodeAreExplained() {
+        Machine machine = on("10.0.0.8");
+        String endpoints =
+                new GuidePage("operate.md", OperateGuideIT.class).block("exposure").text();
+
+        machine.startApplication("orders", Set.of(STARTER), endpoints, "calls: ordres")
+                .awaitOutput("No instances available for ordres");
+
+        machine.check(page.block("ordres"));
+        machine.check(page.block("health/gossip"));
+    }
+}
