@@ -220,8 +220,8 @@ public final class GossipConfig {
         }
 
         /**
-         * Sets the number of idle TCP connections to other nodes, from 0 to 16. They close when a
-         * process ends, which reveals a crash immediately.
+         * Sets the number of lifelines, which are idle TCP connections to other nodes, from 0 to
+         * 16. They close when a process ends, which reveals a crash immediately.
          */
         public Builder lifelines(int connections) {
             probe = probe.withLifelines(connections);
@@ -229,8 +229,9 @@ public final class GossipConfig {
         }
 
         /**
-         * Sets the time that a suspect has to reply once enough nodes suspect it (Lifeguard §IV-B),
-         * from 100 ms to 5 min. It should cover an ordinary pause of the JVM.
+         * Sets how long a member that is suspected of having failed has to reply before it is
+         * declared dead, from 100 ms to 5 min. This time applies once enough nodes have confirmed
+         * the suspicion (Lifeguard §IV-B). It should cover an ordinary pause of the JVM.
          */
         public Builder suspicionMinimum(Duration timeout) {
             suspicion = suspicion.withMinimum(timeout);

@@ -50,7 +50,8 @@ public interface GossipDiscovery extends AutoCloseable {
      * Starts a node and returns when its port is open. To wait for other nodes, use {@link
      * #joined}.
      *
-     * @param moreSeeds find seeds in addition to those of the settings
+     * @param moreSeeds sources of seed addresses, which are used in addition to the configured
+     *     seeds
      * @throws IllegalArgumentException if a seed or a key is invalid
      * @throws StartFailedException if the node cannot listen at the configured address
      */
@@ -75,8 +76,9 @@ public interface GossipDiscovery extends AutoCloseable {
     Catalog catalog();
 
     /**
-     * Returns the instances of a service to call now, and why the others are left out. Cheap enough
-     * to ask before each call. To filter the instances, use a {@link Router} of your own.
+     * Returns the instances of a service to call now, and why the others are left out. This method
+     * is cheap enough to invoke for every request. To filter the instances, use a {@link Router} of
+     * your own.
      *
      * @param service the name, in any case. If it is unknown, the route has no instances
      */
@@ -178,8 +180,8 @@ public interface GossipDiscovery extends AutoCloseable {
      * Leaves the cluster and closes this node. The future completes when this node is closed.
      *
      * <p>If this node has published events, it first waits until all members have confirmed them. A
-     * node that has just started joins the cluster for that. If the time runs out, it tells the
-     * remaining members that they have missed events, and logs a warning.
+     * node that has just started first joins the cluster in order to deliver them. If the time runs
+     * out, it tells the remaining members that they have missed events, and logs a warning.
      *
      * @param grace maximum time for the events and the leave message
      */
@@ -188,7 +190,10 @@ public interface GossipDiscovery extends AutoCloseable {
     /** Returns true until this node is closed. */
     boolean isRunning();
 
-    /** Returns what this node can tell about itself and the members. */
+    /**
+     * Returns diagnostic information about this node and the cluster, such as current problems and
+     * counters.
+     */
     @UnstableApi
     Diagnostics diagnostics();
 

@@ -26,15 +26,16 @@ public interface Catalog {
 
     /**
      * Returns the sorted names of the services that have live, {@linkplain #dead dead} or
-     * {@linkplain #remote remote} instances. Leaves out names such as {@code orders--west} that are
-     * imported only for failover, so that a gateway does not get a second route to the service.
+     * {@linkplain #remote remote} instances. A name with a site suffix, such as {@code
+     * orders--west}, is omitted if that site's instances are used only for failover, so that a
+     * gateway does not get a second route to the service.
      */
     List<String> services();
 
     /**
-     * Returns the instances of a service that run on live nodes, and then the {@linkplain
-     * HeldInstances held} instances, regardless of their status. The order is the same on all
-     * nodes. Later catalogs return the same list object until it changes.
+     * Returns the instances of a service that run on live nodes, followed by those that nodes
+     * {@linkplain HeldInstances announce for other processes}, regardless of their status. The
+     * order is the same on all nodes. Later catalogs return the same list object until it changes.
      *
      * <p>With several {@linkplain Site sites}, {@code orders--west} has the instances of {@code
      * orders} that are imported from the site {@code west}. A name that ends in the {@linkplain
@@ -48,10 +49,10 @@ public interface Catalog {
      * Returns the instances of a service whose nodes were declared dead. They may still answer
      * calls, for example if a firewall blocks only the gossip port, so they are a last resort.
      *
-     * <p>The list has only instances that were {@code UP} and have a port. Time alone never removes
-     * one. It leaves the list when its port refuses a connection or does not reply while this node
-     * reaches others, when a node at the same address is alive again, or when a member announces
-     * its address. The catalog of a {@code NodeReader} has no dead instances.
+     * <p>The list has only instances that were {@code UP} and have a port. Entries do not expire.
+     * An instance leaves the list when its port refuses a connection or does not reply while this
+     * node reaches others, when a node at the same address is alive again, or when a member
+     * announces its address. The catalog of a {@code NodeReader} has no dead instances.
      *
      * @param service the name, in any case. If it is unknown, the list is empty
      */
@@ -60,10 +61,10 @@ public interface Catalog {
 
     /**
      * Returns the results of this node's port checks. The node periodically connects to every
-     * instance that is suspect, dead or an orphan. If many checks fail at once, it assumes a fault
-     * in its own network and marks none of the instances as unreachable. An instance is missing
-     * from the map if its checks are inconclusive. Later catalogs return the same map object until
-     * it changes.
+     * instance that is suspect, dead or {@linkplain CatalogEntry#isOrphan no longer announced by
+     * any node}. If many checks fail at once, it assumes a fault in its own network and marks none
+     * of the instances as unreachable. An instance is missing from the map if its checks are
+     * inconclusive. Later catalogs return the same map object until it changes.
      */
     @UnstableApi
     Map<Instance, PortStatus> portChecks();
@@ -79,25 +80,33 @@ public interface Catalog {
     List<CatalogEntry> remote(String service);
 
     /**
-     * Returns all imported instances of a service, whether or not the service fails over to them.
-     * The order and the identity of the list follow the same rules as for {@link #remote}.
+     * Returns all known instances of a service that run in other {@linkplain Site sites}, whether
+     * or not the service fails over to them. The order and the identity of the list follow the same
+     * rules as for {@link #remote}.
      *
      * @param service the name, in any case. For a name with a site, the list is empty
      */
     @UnstableApi
     List<CatalogEntry> imports(String service);
 
-    /** Returns the other sites in the order of failover. Empty if this site has no link node. */
+    /**
+     * Returns the other sites (clusters) in the order in which calls fail over to them. The list is
+     * empty if no node links this site to another one.
+     */
     @UnstableApi
     List<Site> sites();
 
-    /** Returns the name that the link nodes give this site. Empty if there is no link node. */
+    /**
+     * Returns the name of the local {@linkplain Site site}, as configured on the nodes that link it
+     * to other sites. The result is empty if there is no such node.
+     */
     @UnstableApi
     Optional<String> home();
 
     /**
-     * Returns the percentage of its usual failover calls that a site takes from other sites. Less
-     * than 100 means that an operator drains it. If link nodes disagree, the lowest value counts.
+     * Returns the weight of a site, which is the percentage of failover traffic from other sites
+     * that it accepts. Less than 100 means that an operator drains it. If link nodes disagree, the
+     * lowest value counts.
      *
      * @param site the name of this site or of another one. For an unknown site, the result is 100
      */

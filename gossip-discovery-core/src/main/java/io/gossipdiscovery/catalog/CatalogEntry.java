@@ -15,15 +15,17 @@ import java.util.Optional;
 /**
  * An instance in the catalog, and the state of its node. Immutable.
  *
- * @param node the node that runs or holds the instance
+ * @param node the node that runs the instance, or {@linkplain HeldInstances holds} it on behalf of
+ *     another process
  * @param status SUSPECT if that node is {@linkplain Member#isUnresponsive unresponsive}, DEAD if it
  *     is {@linkplain Catalog#dead dead}, otherwise ALIVE. A held instance has the status and {@code
  *     isFlapping} of its node only if it runs {@linkplain Holding#BESIDE beside} it. Otherwise it
  *     is SUSPECT if the node that holds it has lost contact with it, or has been gone for some
- *     time. An import is SUSPECT if its site is not linked, or if it is an orphan
+ *     time. An instance of another site is SUSPECT if that site is not linked, or if {@linkplain
+ *     #isOrphan no node announces it any more}
  * @param isFlapping whether that node has failed and come back several times
  * @param instance what that node has announced
- * @param hold empty if the instance is the node's own
+ * @param hold the details of a held instance, or empty if the node runs the instance itself
  * @since 0.1.0
  */
 public record CatalogEntry(
@@ -34,7 +36,8 @@ public record CatalogEntry(
         @UnstableApi Optional<Hold> hold) {
 
     /**
-     * How a node {@linkplain HeldInstances holds} an instance for another process.
+     * The details of an instance that a node {@linkplain HeldInstances announces on behalf of
+     * another process}.
      *
      * @param holding what the node knows about the process
      * @param claim a version number that increases with each change of the instance, but not if
@@ -66,19 +69,25 @@ public record CatalogEntry(
         Objects.requireNonNull(hold, "hold");
     }
 
-    /** Creates the entry of a node's own instance. */
+    /** Creates the entry for an instance that its node runs itself. */
     @UnstableApi
     public CatalogEntry(NodeId node, MemberStatus status, boolean isFlapping, Instance instance) {
         this(node, status, isFlapping, instance, Optional.empty());
     }
 
-    /** Returns whether the node holds the instance for another process. */
+    /**
+     * Returns whether the node {@linkplain HeldInstances announces the instance on behalf of
+     * another process} instead of running it.
+     */
     @UnstableApi
     public boolean isHeld() {
         return hold.isPresent();
     }
 
-    /** Returns whether the instance was held, and no live node announces it any more. */
+    /**
+     * Returns whether the instance was {@linkplain HeldInstances announced on behalf of another
+     * process}, and no live node announces it any more. The process may still be running.
+     */
     @UnstableApi
     public boolean isOrphan() {
         return hold.isPresent() && hold.get().isOrphan();
@@ -91,8 +100,8 @@ public record CatalogEntry(
     }
 
     /**
-     * Returns the number of instances behind this entry if it is the ingress of another site, and
-     * otherwise 1.
+     * Returns the number of instances that this entry stands for. This is 1, unless the entry is
+     * another site's ingress proxy, which forwards calls to several instances.
      */
     @UnstableApi
     public int instanceCount() {

@@ -14,12 +14,14 @@ import java.util.Optional;
  * The instances that a node announces for other processes, such as a database or an application
  * with Eureka's client. Get it from {@code GossipDiscovery.held()}.
  *
- * <p>A held instance differs from a node's own:
+ * <p>The node is said to <em>hold</em> these instances. They differ from the instances that it runs
+ * itself:
  *
  * <ul>
  *   <li>If its node dies, leaves or restarts, the nodes that know it keep it as an {@linkplain
- *       CatalogEntry#isOrphan orphan}, which becomes a last resort after two minutes. That ends
- *       when any node holds or withdraws it, or when a check of its port shows that it has ended.
+ *       CatalogEntry#isOrphan orphan}, which becomes a last resort after two minutes. The orphan is
+ *       kept until a node holds or withdraws the instance, or until a check of its port shows that
+ *       it has stopped.
  *   <li>Several nodes may hold it, and it is listed once. If one of them changes or withdraws it,
  *       the others drop their copies.
  *   <li>It is not listed while a node has an own instance of the service with the same id, or with
@@ -46,39 +48,43 @@ public interface HeldInstances {
     void hold(Instance instance, Holding holding);
 
     /**
-     * Stops announcing the instance from this node. It stays listed if another node holds it. It
-     * becomes an orphan if this node had lost contact with it, which means that it was held as
-     * expired or unreachable, or that its site is disconnected.
+     * Stops announcing the instance from this node. The instance stays listed if another node
+     * announces it too. If this node had lost contact with it, the catalogs keep it as an
+     * {@linkplain CatalogEntry#isOrphan orphan}. That applies if it was announced as {@link
+     * Holding#EXPIRED} or {@link Holding#UNREACHABLE}, or if its site is disconnected.
      */
     void release(Instance.Key key);
 
     /**
-     * Removes an instance from the catalogs of all nodes, whichever nodes hold it. This also
-     * removes it from nodes that keep it as an orphan, even if this node does not know the
-     * instance.
+     * Removes an instance from the catalogs of all nodes, regardless of which nodes announce it.
+     * This works even if this node does not know the instance, and others keep it only as an
+     * {@linkplain CatalogEntry#isOrphan orphan}.
      */
     void withdraw(Instance.Key key);
 
     /**
-     * Returns the instance that this node holds under the given key. The result is empty if there
-     * is none, or if another node has since changed or withdrawn it.
+     * Returns the instance with the given key that this node announces on behalf of another
+     * process. The result is empty if there is none, or if another node has since changed or
+     * withdrawn it.
      */
     Optional<Instance> get(Instance.Key key);
 
     /**
-     * Announces the state of this node's link to another {@link Site}, in place of the last one.
-     * Held instances of that site are listed only while some node has a link to it. Call this
-     * before you hold the first of them, and report LINKED only after you hold all.
+     * Announces the state of this node's link to another {@link Site}, replacing the previous
+     * state. Catalogs list the instances of that site only while some node has a link to it.
+     * Therefore, announce the link before passing the site's instances to {@link #hold}, and report
+     * LINKED only after passing all of them.
      *
-     * @throws IllegalArgumentException if this node would have more than 64 links, or has no room
+     * @throws IllegalArgumentException if this node would have more than 64 links, or its metadata
+     *     would become too large
      * @throws IllegalStateException if this node has left or is closed
      */
     void announce(SiteLink link);
 
     /**
-     * Announces a problem of this node to all members, in place of the last one of its kind.
-     * Repeating the last call costs nothing, so this can be called with each check. After the node
-     * has left, it has no effect.
+     * Announces a problem of this node to all members, replacing the previous problem of the same
+     * kind. An unchanged problem is not sent again, so this method can be called periodically. It
+     * has no effect after the node has left.
      *
      * @param detail as in {@link NodeProblem}, or empty if there is no such problem now. Each
      *     change is gossiped, so it should not contain numbers that change all the time
@@ -87,6 +93,9 @@ public interface HeldInstances {
      */
     void announce(ProblemKind kind, Optional<String> detail);
 
-    /** Returns all instances that this node holds, sorted by service, site and id. */
+    /**
+     * Returns all instances that this node announces on behalf of other processes, sorted by
+     * service, site and id.
+     */
     List<Instance> all();
 }

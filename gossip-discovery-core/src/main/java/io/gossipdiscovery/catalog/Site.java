@@ -12,11 +12,12 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Another site, as the link nodes of this site report it. Immutable.
+ * Another cluster that is linked to this one. Its state is reported by the local link nodes, which
+ * are the nodes that connect to other sites. Immutable.
  *
- * <p>A link node {@linkplain HeldInstances holds} the instances that it gets from there. These
- * <em>imports</em> have this site as their {@linkplain io.gossipdiscovery.model.Instance#site
- * site}, and callers find them under names such as {@code orders--west}.
+ * <p>A link node imports the other site's instances and {@linkplain HeldInstances announces} them
+ * locally. They carry the name of their {@linkplain io.gossipdiscovery.model.Instance#site site},
+ * and callers find them under names such as {@code orders--west}.
  *
  * @param links one for each link node, sorted by node. Not empty
  * @param services the sorted names of the imported services, such as {@code orders--west}
@@ -32,9 +33,10 @@ public record Site(String name, List<Link> links, List<String> services) {
     public static final String MIN_INSTANCES = "gossip.min-instances";
 
     /**
-     * The state of the site as one link node reports it.
+     * The state of the connection to the other site, as reported by one of the local nodes that
+     * link to it.
      *
-     * @param isReplying false if that node is suspect, or has ended
+     * @param isReplying false if that node is suspect, or has died, left or restarted
      */
     @UnstableApi
     public record Link(NodeId node, boolean isReplying, SiteLink report) {
@@ -60,25 +62,36 @@ public record Site(String name, List<Link> links, List<String> services) {
     }
 
     /**
-     * Returns the best state that a replying link node reports, or DISCONNECTED if none replies.
+     * Returns the state of the connection to this site. If several local nodes link to it, this is
+     * the best state among those that are responsive, or DISCONNECTED if none is.
      */
     public SiteLink.State state() {
         return best().map(SiteLink::state).orElse(SiteLink.State.DISCONNECTED);
     }
 
-    /** Returns when the state began, by the clock of a link node. Empty if none replies. */
+    /**
+     * Returns when the connection to this site entered its current {@link #state}, by the clock of
+     * the node that reports it. The result is empty if none of the nodes that link to the site is
+     * responsive.
+     */
     public Optional<Instant> since() {
         return best().map(SiteLink::since);
     }
 
-    /** Returns the usual time for a request and its answer. Empty unless the site is linked. */
+    /**
+     * Returns the typical round-trip time to this site, or empty if the site is not linked or no
+     * time has been measured.
+     */
     public Optional<Duration> roundTrip() {
         return best().filter(it -> it.state() == SiteLink.State.LINKED)
                 .map(SiteLink::roundTrip)
                 .filter(it -> !it.isZero());
     }
 
-    /** Returns the number of link nodes that reply, and whose link works or only exports. */
+    /**
+     * Returns the number of responsive local nodes whose link to this site is {@code LINKED} or
+     * {@code EXPORT_ONLY}.
+     */
     public int workingLinks() {
         return (int)
                 replying().stream()

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * What a node can tell about itself and the members. Get it from {@code
+ * Diagnostic information about a node and its cluster. Get it from {@code
  * GossipDiscovery.diagnostics()}.
  *
  * <p>Thread-safe. No method blocks or does I/O. After the node is closed, the methods return its
@@ -22,14 +22,15 @@ import java.util.SortedMap;
 public interface Diagnostics {
 
     /**
-     * Returns what is wrong now, the worst first, or an empty list if all is well. The node updates
-     * the list once a second, and logs when a problem begins and ends.
+     * Returns the current problems, the most severe first, or an empty list if there are none. The
+     * node updates the list once a second, and logs when a problem begins and ends.
      */
     List<Problem> problems();
 
     /**
-     * Makes {@link #problems} cover the calls to a service, until the subscription is closed. The
-     * Spring Boot starter and the gRPC module do this for their callers.
+     * Registers a {@link Caller} so that {@link #problems} reports when most of its calls to the
+     * service fail. Closing the subscription unregisters it. The Spring Boot starter and the gRPC
+     * module register their callers automatically.
      */
     Subscription addCaller(String service, Caller<?> caller);
 
@@ -44,11 +45,14 @@ public interface Diagnostics {
     /** Returns local instances that other nodes reported unreachable in the last ten minutes. */
     List<Instance> unreachableInstances();
 
-    /** Lists each seed that is not a member or has been seen with another key, with the reason. */
+    /**
+     * Returns one line for each seed that is not a live member or uses a different encryption key.
+     * The line gives the seed and the reason, such as "connection refused".
+     */
     List<String> explainSeeds();
 
     /**
-     * Returns how much this node doubts its own health: 0 is healthy, higher is worse. A node that
+     * Returns this node's local health score, where 0 is healthy and higher is worse. A node that
      * misses many replies is probably slow itself, so a higher score makes it wait longer before it
      * suspects others (Lifeguard §IV-A).
      */
@@ -61,16 +65,16 @@ public interface Diagnostics {
     boolean isIsolated();
 
     /**
-     * Returns whether this node has just started and still waits for the members that its seeds
-     * know. That ends when its view equals that of a peer, when it turns out to have no seeds, or
+     * Returns whether this node has just started and is still learning the member list. Joining
+     * ends when its member list matches that of a peer, when it turns out to have no seeds, or
      * after about 5 s.
      */
     boolean isJoining();
 
     /**
-     * Returns whether this node has a view of the cluster: it has learned what another node knows,
-     * or it has no seed other than itself. Until then, a service that is missing from the catalog
-     * is unknown rather than absent. Time alone never makes this true.
+     * Returns whether this node has received the cluster's members from another node, or has no
+     * seed other than itself. Until then, a service that is missing from the catalog may exist
+     * nevertheless. Unlike {@link #isJoining}, this has no timeout.
      */
     boolean hasView();
 
@@ -84,9 +88,10 @@ public interface Diagnostics {
     SortedMap<String, Long> counters();
 
     /**
-     * Returns why this node does not work now, or empty if it makes progress. After an {@link
-     * OutOfMemoryError} on its thread, a node starts again by itself with a new id. Meanwhile the
-     * catalog does not change, and other nodes prefer other instances to those of this node.
+     * Returns a description of the failure if this node has crashed internally or is stuck, or
+     * empty if it is working. After an {@link OutOfMemoryError} on its thread, a node starts again
+     * by itself with a new id. Meanwhile the catalog does not change, and other nodes prefer other
+     * instances to those of this node.
      */
     Optional<String> failure();
 }

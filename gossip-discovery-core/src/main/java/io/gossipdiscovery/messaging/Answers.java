@@ -13,7 +13,8 @@ import java.util.Objects;
  *
  * @param answers payload of each member's answer, in the order in which they arrived. Must not be
  *     changed
- * @param missing members that did not answer in time, that ended first, or whose handler failed
+ * @param missing members that did not answer in time, that stopped before answering, or whose
+ *     handler failed
  * @since 0.1.0
  */
 public record Answers(Map<NodeId, byte[]> answers, List<NodeId> missing) {

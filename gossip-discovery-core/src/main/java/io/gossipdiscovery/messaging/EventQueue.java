@@ -5,8 +5,9 @@ import io.gossipdiscovery.model.Subscription;
 import java.util.function.Consumer;
 
 /**
- * Subscribers that share one thread and one queue. They get the events of a publisher in order. A
- * slow subscriber delays the others of its queue, but nothing else. Thread-safe.
+ * A group of event subscribers that share one thread and one queue. They get the events of a
+ * publisher in order. A slow subscriber delays the others of its queue, but nothing else.
+ * Thread-safe.
  *
  * <p>The memory of the queue is limited. If it is full, further events are dropped, and the
  * listeners of {@link #onEventsLost} are told. If a subscriber throws, the exception is logged.

@@ -8,9 +8,9 @@ import java.util.Objects;
  * Notification that this node may have missed events and cannot recover them, for example after a
  * long partition or a crash of the publisher.
  *
- * @param publisher the node whose events may be missing. If this node was cut off, paused or
- *     declared dead, or has started again after a failure, it is this node, and both numbers are 0:
- *     events of all publishers may be missing
+ * @param publisher the node whose events may be missing. If the local node was cut off, paused,
+ *     declared dead or restarted internally, events of all publishers may be missing. In that case,
+ *     this is the id of the local node, and both numbers are 0
  * @param from number of the first event that may be missing
  * @param to number of the last event that may be missing
  * @since 0.1.0
@@ -31,7 +31,8 @@ public record EventsLost(NodeId publisher, long from, long to) {
     }
 
     /**
-     * Returns whether events of all publishers may be missing, because this node was out of touch.
+     * Returns whether events of all publishers may be missing, because this node had lost contact
+     * with the cluster.
      */
     public boolean concernsAllPublishers() {
         return to == 0;

@@ -11,19 +11,25 @@ import java.util.Objects;
  *
  * @param claim a version number that resolves conflicts if several nodes announce the instance: the
  *     higher one wins. It grows with each change of the instance
- * @param isWithdrawn whether the node says that the instance has ended. This hides the copies with
- *     a lower claim
+ * @param isWithdrawn whether this is a tombstone, which says that the instance is gone. It
+ *     overrides any announcement of the instance with a lower claim
  * @since 0.1.0
  */
 @UnstableApi
 public record HeldInstance(Instance instance, Holding holding, long claim, boolean isWithdrawn) {
-    /** The order of held instances in {@link NodeMetadata#held}: by service, site and id. */
+    /**
+     * Orders instance keys by service, site and id. {@link NodeMetadata#held} is sorted in this
+     * order.
+     */
     public static final Comparator<Instance.Key> ORDER =
             Comparator.comparing(Instance.Key::service)
                     .thenComparing(key -> key.site().orElse(""))
                     .thenComparing(Instance.Key::id);
 
-    /** The maximum value of {@link #claim}. Only a forged claim comes close to it. */
+    /**
+     * The maximum value of the version number {@link #claim}. It is never reached in normal
+     * operation.
+     */
     public static final long MAX_CLAIM = 1L << 62;
 
     /**

@@ -3,20 +3,22 @@ package io.gossipdiscovery.model;
 import io.gossipdiscovery.annotation.UnstableApi;
 
 /**
- * What the node that holds a {@link HeldInstance} knows about its process. If several nodes hold
- * the same instance, the most favorable state applies.
+ * What a node knows about the location and health of another process whose instance it announces (a
+ * {@link HeldInstance}). If several nodes announce the same instance, the most favorable state
+ * applies.
  *
  * @since 0.1.0
  */
 @UnstableApi
 public enum Holding {
     /**
-     * The process runs on the same machine as the node, so the instance is suspect while the node
-     * is suspect or gone.
+     * The process runs on the same machine as the node that announces it, as with a sidecar. The
+     * instance therefore counts as suspect whenever that node is suspect or gone.
      */
     BESIDE,
     /**
-     * The process may run on any machine, so the state of the node says nothing about the instance.
+     * The process may run on a different machine than the node that announces it, so a failure of
+     * that node does not imply that the instance has failed.
      */
     ELSEWHERE,
 

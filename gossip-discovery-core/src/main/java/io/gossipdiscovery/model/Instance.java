@@ -187,13 +187,19 @@ public final class Instance {
         return metadata;
     }
 
-    /** Returns how the instance is imported from another site, or empty if it runs in this one. */
+    /**
+     * Returns the details of an instance that runs in another site (a linked cluster), or empty if
+     * it runs in the local site.
+     */
     @UnstableApi
     public Optional<Remote> remote() {
         return Optional.ofNullable(remote);
     }
 
-    /** Returns the other site in which the instance runs, or empty if it runs in this one. */
+    /**
+     * Returns the name of the site (a linked cluster) in which the instance runs, or empty if it
+     * runs in the local site.
+     */
     @UnstableApi
     public Optional<String> site() {
         return remote == null ? Optional.empty() : Optional.of(remote.site());
@@ -208,7 +214,7 @@ public final class Instance {
         return remote == null ? service : ServiceName.inSite(service, remote.site());
     }
 
-    /** Returns a copy with another name of the service. */
+    /** Returns a copy with the given service name. */
     public Instance withService(String service) {
         checkService(service);
         checkService(new ServiceName(service, site()).toString());
@@ -244,7 +250,7 @@ public final class Instance {
         return new Instance(service, id, host, port, secure, status, version, metadata, remote);
     }
 
-    /** Returns a copy with another version of the application. */
+    /** Returns a copy with the given application version. */
     public Instance withVersion(String version) {
         Limits.checkPrintable("the version", version);
         return new Instance(service, id, host, port, secure, status, version, metadata, remote);
@@ -257,8 +263,8 @@ public final class Instance {
     }
 
     /**
-     * Returns a copy that runs in another site. A node can hold such an instance, but it cannot
-     * register it as its own.
+     * Returns a copy that is marked as running in another site. A node can announce such an
+     * instance through {@code GossipDiscovery.held()}, but cannot register it as its own.
      */
     @UnstableApi
     public Instance withRemote(Remote remote) {
@@ -268,7 +274,7 @@ public final class Instance {
 
     /**
      * Returns a display name, such as {@code orders/7} or {@code orders--west/7}. If the id starts
-     * with the part before the slash, the name is just the id.
+     * with the service name, the name is just the id.
      */
     public String name() {
         String prefix = qualifiedService();
@@ -317,7 +323,7 @@ public final class Instance {
     }
 
     /**
-     * Describes an instance that runs in another site, from which a link node has imported it.
+     * The details of an instance that runs in another site, which is a cluster linked to this one.
      *
      * @param site the name of that site
      * @param isListed whether a name such as {@code orders--west} appears in the list of services.
@@ -332,7 +338,10 @@ public final class Instance {
     @UnstableApi
     public record Remote(
             String site, boolean isListed, boolean isFailover, int instancesBehind, int weight) {
-        /** Describes an instance of a site that is not drained. */
+        /**
+         * Creates the details with {@link SiteLink#FULL_WEIGHT}, for a site that accepts its full
+         * share of failover calls.
+         */
         public Remote(String site, boolean isListed, boolean isFailover, int instancesBehind) {
             this(site, isListed, isFailover, instancesBehind, SiteLink.FULL_WEIGHT);
         }
@@ -353,8 +362,8 @@ public final class Instance {
         }
 
         /**
-         * Returns whether this is the ingress of a site, which stands for all instances of the
-         * service there.
+         * Returns whether this instance is the other site's ingress proxy, which forwards calls to
+         * the service's instances there.
          */
         public boolean isIngress() {
             return instancesBehind > 0;

@@ -91,14 +91,18 @@ public record Member(
         return metadata.isPresent() ? metadata.get().instances() : List.of();
     }
 
-    /** Returns the instances that the member holds for other processes, and its withdrawals. */
+    /**
+     * Returns the instances that the member announces on behalf of other processes, including the
+     * tombstones of those that it has recently withdrawn.
+     */
     @UnstableApi
     public List<HeldInstance> held() {
         return metadata.isPresent() ? metadata.get().held() : List.of();
     }
 
     /**
-     * Returns what the member says about its links to other sites. Empty unless it is a link node.
+     * Returns the state of the member's connections to other sites (clusters), or an empty list if
+     * it has none.
      */
     @UnstableApi
     public List<SiteLink> links() {

@@ -16,7 +16,8 @@ import java.util.TreeMap;
  * @param version grows with each change
  * @param labels facts about the node, such as {@link #REGION}
  * @param instances its own instances, in the order of their registration
- * @param held the instances that the node holds for other processes, in {@link HeldInstance#ORDER}
+ * @param held the instances that the node announces on behalf of other processes, in {@link
+ *     HeldInstance#ORDER}
  * @param links the state of the node's links to other sites, sorted by the name of the other site
  * @param problems what the node has found wrong with itself, at most one of each kind, sorted by
  *     kind
@@ -66,7 +67,10 @@ public record NodeMetadata(
         this(version, labels, instances, held, links, List.of());
     }
 
-    /** Creates the metadata of a node that holds no instances for others and has no links. */
+    /**
+     * Creates the metadata of a node that announces only its own instances and has no links to
+     * other sites.
+     */
     public NodeMetadata(long version, SortedMap<String, String> labels, List<Instance> instances) {
         this(version, labels, instances, List.of(), List.of());
     }
@@ -81,7 +85,10 @@ public record NodeMetadata(
         return new NodeMetadata(version + 1, labels, instances, held, links, problems);
     }
 
-    /** Returns whether the node holds instances for other processes or has links to other sites. */
+    /**
+     * Returns whether the node announces instances on behalf of other processes or has links to
+     * other sites.
+     */
     public boolean speaksForOthers() {
         return !held.isEmpty() || !links.isEmpty();
     }

@@ -14,26 +14,35 @@ public enum ProblemKind {
     CALLS_FAIL,
 
     /**
-     * Gossip cannot confirm any instance of a service, so calls go to those that were known last.
+     * No instance of a service is confirmed to be running, so calls go to the last known instances.
      */
     LAST_RESORT,
 
-    /** Another site is not linked, cannot be called, or lacks a service that this site imports. */
+    /**
+     * Another site (a linked cluster) is disconnected, cannot be called, or does not provide a
+     * service that this site is configured to import from it.
+     */
     SITE_IMPAIRED,
 
     /** TCP between two nodes carries no data, although they reach each other by UDP. */
     TCP_BLOCKED,
 
     /**
-     * A bridge is in self-preservation: it keeps instances that seem to have failed, because the
-     * fault may lie in its own network.
+     * A bridge (a node that serves the Eureka API) is in self-preservation mode: it keeps instances
+     * that seem to have failed, because the fault may lie in its own network.
      */
     BRIDGE_SELF_PRESERVATION,
 
-    /** A bridge has no room for further instances. */
+    /**
+     * A bridge (a node that serves the Eureka API) has reached its capacity and rejects further
+     * registrations.
+     */
     BRIDGE_FULL,
 
-    /** Other machines can use a bridge without a token. */
+    /**
+     * A bridge (a node that serves registry APIs such as Eureka's) accepts requests from other
+     * machines without an access token.
+     */
     BRIDGE_OPEN;
 
     /**

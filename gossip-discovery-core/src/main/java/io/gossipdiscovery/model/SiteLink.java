@@ -10,13 +10,14 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 
 /**
- * What a link node says about its link to another site. A <em>site</em> is a cluster among several.
- * Immutable.
+ * The state of a connection between two <em>sites</em>, which are separate clusters. It is reported
+ * by the <em>link node</em>, the local node that maintains the connection. Immutable.
  *
  * @param home the name of the link node's own site
  * @param site the name of the other site
- * @param order from 0. Sites with a lower number come first in the order of failover
- * @param since when the state began, by the clock of the link node. It is only shown to people
+ * @param order the other site's position in the failover order, starting at 0
+ * @param since when the link entered its current state, by the clock of the link node. It is used
+ *     only for display
  * @param roundTrip the usual time for a request and its answer; zero if it is unknown
  * @param problem a human-readable description of what is wrong, such as "west uses another key", or
  *     an empty string. A link that works may have a problem with one service. Cut after 200
@@ -36,7 +37,10 @@ public record SiteLink(
         String problem,
         int homeWeight) {
 
-    /** The weight of a site that is not drained. */
+    /**
+     * The default weight of a site, at which it accepts 100 % of its share of failover calls. An
+     * operator lowers the weight to drain the site.
+     */
     public static final int FULL_WEIGHT = 100;
 
     /** Maximum number of sites to which one node has links. */
@@ -51,13 +55,22 @@ public record SiteLink(
     /** The state of a link, best first. */
     @UnstableApi
     public enum State {
-        /** The other site has answered in the last seconds. Callers trust its instances. */
+        /**
+         * The other site has answered within the last few seconds, so its list of instances is up
+         * to date.
+         */
         LINKED,
-        /** The link node has just started, and waits for its first answer. */
+        /**
+         * The node that links to the other site has just started, and is waiting for that site's
+         * first answer.
+         */
         CONNECTING,
         /** The other site does not answer. Its instances get calls only if there are no others. */
         DISCONNECTED,
-        /** The link node imports nothing from the other site, so it does not ask it. */
+        /**
+         * This site only offers its services to the other site. It imports none from there, so it
+         * does not poll that site.
+         */
         EXPORT_ONLY
     }
 
@@ -90,7 +103,10 @@ public record SiteLink(
         }
     }
 
-    /** Describes a link of a site that is not drained. */
+    /**
+     * Creates a link whose {@code homeWeight} is {@link #FULL_WEIGHT}, so that the local site
+     * accepts its full share of failover calls.
+     */
     public SiteLink(
             String home,
             String site,

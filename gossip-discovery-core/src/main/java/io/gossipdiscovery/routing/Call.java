@@ -3,9 +3,10 @@ package io.gossipdiscovery.routing;
 import io.gossipdiscovery.annotation.UnstableApi;
 
 /**
- * A call that has started. Its end may be reported on any thread, and only the first report counts.
- * A call that never ends stops counting as running after 10 seconds, or after ten times the usual
- * duration of a call if that is longer.
+ * A request in progress to a service instance, whose outcome must be reported to the {@link Caller}
+ * through one of the {@code end} methods. The outcome may be reported on any thread, and only the
+ * first report counts. A call that never ends stops counting as running after 10 seconds, or after
+ * ten times the usual duration of a call if that is longer.
  *
  * @param <T> the type that describes an instance
  * @since 0.1.0
@@ -46,8 +47,8 @@ public final class Call<T> {
     }
 
     /**
-     * Reports that the call could not connect, or has lost its connection. The instance is ejected
-     * at once, until a {@link Caller.Check} can connect to it.
+     * Reports that the call could not connect, or has lost its connection. The instance is
+     * immediately ejected from load balancing, until a {@link Caller.Check} can connect to it.
      */
     public void end(ConnectionFailure failure, long nowNanos) {
         Outcome outcome = failure == ConnectionFailure.TIMED_OUT ? Outcome.TIMEOUT : Outcome.ERROR;

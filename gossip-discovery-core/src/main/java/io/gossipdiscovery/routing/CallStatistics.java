@@ -11,10 +11,11 @@ import java.util.Optional;
  * @param share the instance's part of the calls to its service in about the last 10 s, 0 to 1
  * @param running number of calls that have started and have not ended
  * @param time average duration of its latest successful calls; zero if there was none
- * @param calls number of latest calls that {@code failures} is about, at most 20
- * @param failures how many of these have failed. A declined call, such as one with status 404, has
- *     not
- * @param outlier present if the instance differs from its siblings beyond chance
+ * @param calls the number of recent calls in the sample, at most 20
+ * @param failures the number of failed calls in the sample. A response such as HTTP 404 is not a
+ *     failure
+ * @param outlier present if the instance performs significantly worse than the service's other
+ *     instances
  * @since 0.1.0
  */
 @UnstableApi
@@ -27,7 +28,8 @@ public record CallStatistics(
         Optional<Outlier> outlier) {
 
     /**
-     * The finding that an instance answers worse than its siblings.
+     * The finding that an instance fails or responds slowly significantly more often than the other
+     * instances of its service.
      *
      * @param isSlow true if most of its bad calls were slow or had no answer in time, and false if
      *     most had a bad answer

@@ -24,7 +24,8 @@ import java.util.function.DoubleSupplier;
 import java.util.function.Function;
 
 /**
- * Decides where each call to one service goes, from what it has seen of the earlier calls.
+ * A client-side load balancer for one service, which chooses the instance for each call based on
+ * the outcomes of earlier calls.
  *
  * <pre>{@code
  * Caller<CatalogEntry> stock = Caller.create(it -> Target.of(it.instance()), Math::random);
@@ -59,7 +60,10 @@ import java.util.function.Function;
  */
 @UnstableApi
 public final class Caller<T> {
-    /** The default maximum duration of an ejection. */
+    /**
+     * The default for the maximum time that an instance stays ejected (excluded from load
+     * balancing) after a connection failure.
+     */
     public static final Duration DEFAULT_EJECTION_TIME = Duration.ofMinutes(5);
 
     /**
@@ -68,21 +72,24 @@ public final class Caller<T> {
      */
     private static final double GOLDEN_STEP = (Math.sqrt(5) - 1) / 2;
 
-    /** A failover has ended if no call has gone to a standby instance for this time. */
+    /**
+     * A failover counts as finished once no call has gone to a {@link Priority#STANDBY} instance or
+     * to another site for this long.
+     */
     private static final long FAILOVER_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     /** After this time without a call, the statistics are too old to be shown. */
     private static final long STALE_NANOS = TimeUnit.MINUTES.toNanos(5);
 
     /**
-     * The number of other instances whose connections are checked after an ejection, because they
-     * may be unreachable too.
+     * When an instance is found to be unreachable, the connections to this many other instances are
+     * checked, because they may be unreachable too.
      */
     private static final int CHECKED_SIBLINGS = 2;
 
     /**
-     * Maximum number of records for instances that were called without being candidates. At the
-     * limit, all of these records are discarded.
+     * Maximum number of {@link InstanceRecord}s for instances that the application called although
+     * they were not passed to {@link #update}. At the limit, all such records are discarded.
      */
     private static final int MAX_UNLISTED = 4096;
 
@@ -118,8 +125,9 @@ public final class Caller<T> {
     private double levelFraction;
 
     /**
-     * The list of failing instances that {@link #isEnough} accepted only to send a recovery trial
-     * to one of them.
+     * The list that {@link #isEnough} accepted despite its failing instances, so that {@link
+     * #choose} can send one of them a trial call to test whether it has recovered. Null if there is
+     * none.
      */
     private @Nullable List<T> acceptedForTrial;
 
@@ -134,8 +142,8 @@ public final class Caller<T> {
     private boolean isKeptInSite;
 
     /**
-     * A list of instances to offer to the application's routing rules, with its precomputed
-     * priority levels in case the rules filter nothing out.
+     * A cached result of {@link #offer}: the instances, and the same instances grouped by priority.
+     * The grouping is reused if the application passes the list back unfiltered.
      */
     private record Offered<T>(List<T> instances, List<PriorityLevel<T>> levels) {}
 
@@ -145,7 +153,8 @@ public final class Caller<T> {
      * @param targetOf returns the address of an instance. It must be quick, and must not block
      * @param random returns numbers from 0 to below 1, such as {@code Math::random}
      * @param ejectionTime the longest time of an ejection. If it is zero, nothing is ejected
-     * @param handsOver false for strict round robin within a priority
+     * @param handsOver whether a call may be redirected from a slow or failing instance to a better
+     *     one of the same priority; false for strict round robin
      * @throws IllegalArgumentException if the time is negative
      */
     public Caller(
@@ -207,8 +216,9 @@ public final class Caller<T> {
     }
 
     /**
-     * Returns the record for a candidate. It is moved over from the previous records if the process
-     * is the same, and created otherwise.
+     * Returns the call statistics for an instance in the updated list. The existing record is taken
+     * out of {@code before} and reused if the same process still runs at the address. Otherwise, a
+     * new one is created.
      */
     private InstanceRecord carryOver(
             Map<Target, InstanceRecord> before, Target target, Candidate<T> latest, long nowNanos) {
@@ -221,7 +231,8 @@ public final class Caller<T> {
         before.remove(target, record);
         boolean returns = !isKnown || latest.priority().compareTo(record.candidate.priority()) < 0;
         if (returns && isRecent(lastStandbyCallNanos, FAILOVER_PAUSE_NANOS, nowNanos)) {
-            // Use slow start, so that calls return gradually from the standby instances.
+            // This instance has appeared or improved during a failover. Ramp up its traffic, so
+            // that calls return gradually from the standby instances.
             record.health.restart(nowNanos);
         }
         record.candidate = latest;
@@ -230,8 +241,9 @@ public final class Caller<T> {
 
     private InstanceRecord newRecord(Target target, Candidate<?> candidate) {
         InstanceRecord record = new InstanceRecord(target, candidate, groupOf(candidate));
-        // Callers that start together must not all begin with the same instance.
-        record.turn = (int) (random.getAsDouble() * Short.MAX_VALUE);
+        // Start the round robin at a random position, so that applications that start together do
+        // not all call the same instance first.
+        record.roundRobinCounter = (int) (random.getAsDouble() * Short.MAX_VALUE);
         return record;
     }
 
@@ -263,8 +275,9 @@ public final class Caller<T> {
     }
 
     /**
-     * Counts a call that has failed because it got no instance. {@link #pick} does this itself, but
-     * {@link #choose} does not, because a choice is not always for a call.
+     * Records a call that failed because no instance was available. {@link #pick} does this
+     * automatically. Users of {@link #choose} must call this method themselves, because choosing an
+     * instance does not always lead to a call.
      */
     public void foundNoInstance(long nowNanos) {
         recentCalls.add(true, nowNanos);
@@ -292,8 +305,8 @@ public final class Caller<T> {
 
     private List<Member<T>> membersOf(Offer offer) {
         List<Member<T>> offered = new ArrayList<>(select(offer, withoutEjected(members)));
-        // Keep every API version in the list, even if its instances are ejected. Otherwise, the
-        // application's rules might fall back to a different version.
+        // Keep every API version in the list, even if its instances are all unreachable. Otherwise,
+        // the application's rules might fall back to a different version.
         Set<String> versions = new HashSet<>(Set.of(""));
         offered.forEach(it -> versions.add(it.candidate().apiVersion()));
         select(offer, members).stream()
@@ -341,8 +354,9 @@ public final class Caller<T> {
                 hasFailing |= health == 0;
             }
         }
-        // A rule such as subsetting may select different instances from the wider offer. These
-        // instances would then never be called again, so test them here for recovery.
+        // Occasionally accept the list despite its failing instances, to test whether they have
+        // recovered. Given a wider list, a routing rule such as subsetting may select other
+        // instances, so these would otherwise never be called again.
         if (good < wanted && hasFailing && tried.isEmpty() && trials.isOverdue()) {
             acceptedForTrial = left;
             return true;
@@ -360,8 +374,9 @@ public final class Caller<T> {
     /**
      * Chooses one of these instances without starting a call.
      *
-     * @param left what the application's rules have left of an {@link #offer}. An instance that is
-     *     listed twice gets twice as many calls. One that is not a candidate counts as healthy
+     * @param left the instances from an {@link #offer} that have passed the application's routing
+     *     rules. An instance that is listed twice gets twice as many calls. One that is not a
+     *     candidate counts as healthy
      * @param tried as for {@link #pick}
      * @return an element of the list, or empty if it has none
      */
@@ -389,8 +404,9 @@ public final class Caller<T> {
     }
 
     /**
-     * Chooses an instance from the priority level that {@code fraction} selects according to the
-     * traffic split, unless a recovery trial is due.
+     * Divides the traffic among the priority levels by their health, selects a level with {@code
+     * fraction} (from 0 to 1), and chooses an instance in it. Occasionally, a failing instance is
+     * returned instead, to test whether it has recovered.
      */
     private Member<T> chooseAmong(
             List<PriorityLevel<T>> levels,
@@ -410,12 +426,12 @@ public final class Caller<T> {
         }
         PriorityLevel<T> drawn = levels.get(TrafficSplit.draw(shares, fraction));
         PriorityLevel<T> substitute = TrafficSplit.substitute(levels, drawn, nowNanos);
-        // Another zone has its own callers, so it takes over calls only as far as it has spare
-        // capacity.
+        // Send the call to a substitute zone or priority level only if the instance chosen there
+        // has spare capacity, because it may be serving other callers too.
         PriorityLevel<T> own = drawn.isZone ? levels.get(0) : drawn;
         if (substitute != own) {
             Member<T> other = chooseIn(substitute, tried, nowNanos);
-            if (other.record().load.canStandIn(nowNanos)) {
+            if (other.record().limiter.canStandIn(nowNanos)) {
                 return other;
             }
         }
@@ -470,7 +486,11 @@ public final class Caller<T> {
         return levels.get(0).instances(needed) < needed;
     }
 
-    /** Finds an instance by identity, or else by address, because rules may wrap instances. */
+    /**
+     * Returns the priority and call statistics of an instance. The lookup falls back from object
+     * identity to host and port, because the application's routing rules may have wrapped the
+     * instance. An unknown instance is added as healthy.
+     */
     private Member<T> memberOf(T instance, long nowNanos) {
         Member<T> member = membersByInstance.get(instance);
         if (member != null) {
@@ -495,7 +515,7 @@ public final class Caller<T> {
     public synchronized Call<T> start(T instance, long nowNanos) {
         Member<T> member = memberOf(instance, nowNanos);
         Call<T> call = new Call<>(this, instance, member.record(), nowNanos);
-        member.record().load.start(call);
+        member.record().limiter.start(call);
         member.record().startedCalls.increment(nowNanos);
         startedCalls.increment(nowNanos);
         lastCallNanos = nowNanos;
@@ -525,8 +545,9 @@ public final class Caller<T> {
             return;
         }
         call.hasEnded = true;
-        // An early cancellation is not the instance's fault: the application may simply no longer
-        // need the result.
+        // Do not count a timeout against the instance if the call was cancelled well before a
+        // typical response would have arrived. The application may simply no longer need the
+        // result.
         boolean isEarly =
                 reported == Outcome.TIMEOUT
                         && failure == null
@@ -535,9 +556,8 @@ public final class Caller<T> {
         if (outcome != Outcome.ABANDONED) {
             recentCalls.add(outcome.isFault(), nowNanos);
         } else if (record.group.isHanging(nowNanos - call.startNanos)) {
-            recentCalls.add(
-                    true,
-                    nowNanos); // without a timeout, a hanging call ends when its client gives up
+            // A call that was abandoned after hanging has failed.
+            recentCalls.add(true, nowNanos);
         }
         if (record.isGone) {
             return;
@@ -579,7 +599,10 @@ public final class Caller<T> {
             return record.target;
         }
 
-        /** Returns how the last connection failed. After {@code TLS}, include a handshake. */
+        /**
+         * Returns the kind of connection failure that prompted this check. If it is {@code TLS},
+         * the check should include a TLS handshake.
+         */
         public ConnectionFailure seen() {
             return seen;
         }
@@ -587,14 +610,17 @@ public final class Caller<T> {
 
     /**
      * Returns the connection checks that should start now, each of them only once. Call this method
-     * after every pick and after every completed call. Without checks, every ejection lasts for the
-     * maximum ejection time.
+     * after every pick and after every completed call. Without checks, an instance that could not
+     * be reached stays excluded for the full {@link #ejectionTime}.
      */
     public synchronized List<Check> startChecks(long nowNanos) {
         return ejections.startChecks(nowNanos);
     }
 
-    /** Asks for a check of an instance whose calls cannot report a failed connection. */
+    /**
+     * Schedules a connection check of an instance, unless it was checked recently. This is for
+     * clients that cannot report connection failures through {@link Call}.
+     */
     public synchronized void requestCheck(T instance, long nowNanos) {
         ejections.checkIfDue(
                 memberOf(instance, nowNanos).record(), ConnectionFailure.BROKEN, nowNanos);
@@ -611,8 +637,8 @@ public final class Caller<T> {
             return;
         }
         addEvent(Kind.EJECTED, check.record, failure.orElseThrow().name());
-        // Check some siblings as well, so that the outage of a whole site is found by checks rather
-        // than by failing calls.
+        // Also check a few other instances of the same site, so that the outage of a whole site is
+        // found by checks rather than by failing calls.
         members.stream()
                 .map(Member::record)
                 .filter(it -> it.group == check.record.group && it.ejection == null && !it.hasCheck)
@@ -639,26 +665,33 @@ public final class Caller<T> {
      * status 500. A status such as 404 or 429 is no failure, and each retry counts as a call.
      *
      * <p>At least three calls must have failed. The result is false again if most calls of the last
-     * 10 seconds succeed, or if the calls stop: for 30 seconds, or for twice their longest pause.
-     * This method does not wait for a running pick.
+     * 10 seconds succeed, or if there has been no call for 30 seconds or for twice the longest
+     * recent gap between calls, whichever is longer. This method does not wait for a running pick.
      */
     public boolean isFailing(long nowNanos) {
         return recentCalls.areFailing(nowNanos);
     }
 
     /**
-     * Returns whether a call has ended in the last 30 seconds. Does not wait for a running pick.
+     * Returns whether a call has ended in the last 30 seconds. This method is not blocked by a
+     * concurrent {@link #pick}.
      */
     public boolean isActive(long nowNanos) {
         return recentCalls.isActive(nowNanos);
     }
 
-    /** Returns the maximum duration of an ejection. Zero means that nothing is ejected. */
+    /**
+     * Returns the maximum time for which an instance is excluded from load balancing after a
+     * connection failure. Zero means that instances are never excluded.
+     */
     public Duration ejectionTime() {
         return ejectionTime;
     }
 
-    /** Returns the ejection of an instance, if a check has confirmed one. */
+    /**
+     * Returns why and since when an instance is excluded from load balancing. The result is empty
+     * unless a connection check has confirmed that the instance is unreachable.
+     */
     public synchronized Optional<Ejection> ejection(Target target, long nowNanos) {
         ejections.version(nowNanos);
         return Optional.ofNullable(records.get(target))
@@ -666,7 +699,10 @@ public final class Caller<T> {
                 .map(it -> it.ejection);
     }
 
-    /** Returns what is known about each instance. Empty if there was no call for five minutes. */
+    /**
+     * Returns the recent call statistics of each instance, by address. Empty if there was no call
+     * for five minutes.
+     */
     public synchronized Map<Target, CallStatistics> statistics(long nowNanos) {
         Map<Target, CallStatistics> all = new LinkedHashMap<>();
         if (isRecent(lastCallNanos, STALE_NANOS, nowNanos)) {
@@ -678,8 +714,9 @@ public final class Caller<T> {
     }
 
     /**
-     * Returns a route as this caller follows it: without ejected instances, and with the failover
-     * that calls have caused. Call {@link #update} with the same instances first.
+     * Returns a copy of the route that shows where this caller actually sends calls. It leaves out
+     * the instances to which the caller cannot connect, and reflects any failover caused by failing
+     * calls. Call {@link #update} with the route's candidates first.
      */
     public synchronized Route explain(Route route, long nowNanos) {
         Map<Target, Double> shares = shares(nowNanos);
@@ -688,7 +725,10 @@ public final class Caller<T> {
         return route.asCalled(shares.keySet(), ejected, failover(nowNanos));
     }
 
-    /** Returns the instances of the levels that get calls, with their shares under round robin. */
+    /**
+     * Maps each instance that currently gets calls to its expected fraction of all calls, assuming
+     * plain round robin within each priority level.
+     */
     private Map<Target, Double> shares(long nowNanos) {
         List<PriorityLevel<T>> levels = levelsOf(offer(Offer.ALL, nowNanos), nowNanos);
         Map<Target, Double> byTarget = new LinkedHashMap<>();

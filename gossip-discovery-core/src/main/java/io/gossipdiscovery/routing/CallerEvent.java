@@ -22,7 +22,8 @@ public record CallerEvent(Kind kind, Target target, String text) {
         /** The instance answers significantly worse than the other instances of its service. */
         OUTLIER_FOUND,
         /**
-         * The instance answers like its siblings again, which may also mean that all of them fail.
+         * The instance no longer performs worse than the service's other instances. It may have
+         * recovered, or the others may have become just as bad.
          */
         OUTLIER_CLEARED,
         /** Calls have begun to go to another site. */

@@ -6,8 +6,9 @@ import io.gossipdiscovery.model.SiteLink;
 import java.util.Objects;
 
 /**
- * An instance that may get calls, with what is known about it before any call is made. An instance
- * that is withheld on purpose is not a candidate. Immutable.
+ * An instance that a {@link Caller} may choose, together with its priority and other routing
+ * attributes. Instances that must get no calls, such as those that are out of service, are not
+ * candidates. Immutable.
  *
  * @param instance what a {@link Caller} returns if it picks this candidate
  * @param priority decides which candidates get calls first
@@ -16,8 +17,8 @@ import java.util.Objects;
  *     a call is no failover
  * @param siteWeight the percentage of its usual calls that this site takes while another one can
  *     take the rest
- * @param process any value that differs between the processes that run at one address, one after
- *     the other. If it changes, the caller forgets the earlier calls
+ * @param process identifies the process behind the address, so that a restart can be detected. If
+ *     it changes, the caller forgets the earlier calls
  * @param apiVersion empty if the instance names none. Instances are compared only with those of the
  *     same version, and the last instance of a version is offered even if it is ejected
  * @param isInZone whether the instance is in a zone that the caller prefers
@@ -44,48 +45,63 @@ public record Candidate<T>(
         Objects.requireNonNull(apiVersion, "apiVersion");
     }
 
-    /** Returns a candidate in this site about which nothing else is known. */
+    /**
+     * Creates a candidate in the local site, with the given priority and defaults for all other
+     * attributes.
+     */
     public static <T> Candidate<T> of(T instance, Priority priority) {
         return new Candidate<>(instance, priority, 0, "", SiteLink.FULL_WEIGHT, "", "", false);
     }
 
-    /** Returns the same candidate for another description of its instance. */
+    /**
+     * Returns a copy with the given instance object, which may have a different type, such as an
+     * HTTP client's own representation of the instance.
+     */
     public <U> Candidate<U> withInstance(U instance) {
         return new Candidate<>(
                 instance, priority, rank, site, siteWeight, process, apiVersion, isInZone);
     }
 
-    /** Returns the same candidate with another priority and rank. */
+    /**
+     * Returns a copy with the given priority, and the given rank within that priority. Lower ranks
+     * get calls first.
+     */
     public Candidate<T> withPriority(Priority priority, int rank) {
         return new Candidate<>(
                 instance, priority, rank, site, siteWeight, process, apiVersion, isInZone);
     }
 
-    /** Returns the same candidate in another site. */
+    /** Returns a copy that belongs to the named site. An empty name stands for the local site. */
     public Candidate<T> withSite(String site) {
         return new Candidate<>(
                 instance, priority, rank, site, siteWeight, process, apiVersion, isInZone);
     }
 
-    /** Returns the same candidate in a site with another weight. */
+    /**
+     * Returns a copy with the given site weight, which is the percentage of its normal share of
+     * calls that the instance's site accepts.
+     */
     public Candidate<T> withSiteWeight(int siteWeight) {
         return new Candidate<>(
                 instance, priority, rank, site, siteWeight, process, apiVersion, isInZone);
     }
 
-    /** Returns the same candidate with another process. */
+    /**
+     * Returns a copy with the given process identity. When this value changes, as after a restart,
+     * the {@link Caller} discards the instance's call statistics.
+     */
     public Candidate<T> withProcess(Object process) {
         return new Candidate<>(
                 instance, priority, rank, site, siteWeight, process, apiVersion, isInZone);
     }
 
-    /** Returns the same candidate with another API version. */
+    /** Returns a copy with the given API version. */
     public Candidate<T> withApiVersion(String apiVersion) {
         return new Candidate<>(
                 instance, priority, rank, site, siteWeight, process, apiVersion, isInZone);
     }
 
-    /** Returns the same candidate inside or outside the preferred zone. */
+    /** Returns a copy that is marked as being inside or outside the caller's preferred zone. */
     public Candidate<T> withInZone(boolean isInZone) {
         return new Candidate<>(
                 instance, priority, rank, site, siteWeight, process, apiVersion, isInZone);

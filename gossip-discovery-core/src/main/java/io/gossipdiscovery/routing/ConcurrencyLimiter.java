@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>The concurrency limit adapts as in TCP Vegas: it grows while answers take about the usual
  * time, shrinks while they take longer, and is halved by a sign of overload. It applies only to
- * calls that the instance would take over from a sibling, and never to its regular round robin
- * share.
+ * calls that the instance would take over from another instance, and never to its regular round
+ * robin share.
  */
 final class ConcurrencyLimiter {
     /**
@@ -37,14 +37,15 @@ final class ConcurrencyLimiter {
     private static final double STEP = 0.05;
 
     /**
-     * The lower bound of the concurrency limit, which lets an instance accept extra calls again
+     * The lower bound of the concurrency limit. At zero or below, the instance takes no calls
+     * beyond its round robin share. The bound keeps the limit close to zero, so that it recovers
      * soon after an overload.
      */
     private static final double MIN_LIMIT = -1;
 
     /**
-     * An instance that answers in less than this fraction of the usual duration is suspiciously
-     * fast and may not be doing the work.
+     * An instance that answers in less than this fraction of the usual duration may not be doing
+     * the work, so no extra calls are redirected to it.
      */
     private static final double TOO_QUICK_FACTOR = 0.25;
 
@@ -54,7 +55,10 @@ final class ConcurrencyLimiter {
      */
     private static final double TYPICAL_FACTOR = 0.75;
 
-    /** The average duration of an instance covers about this many answers. */
+    /**
+     * The approximate number of recent responses in the moving average of an instance's call
+     * duration.
+     */
     private static final int DURATION_WINDOW = 20;
 
     /**
@@ -134,9 +138,9 @@ final class ConcurrencyLimiter {
 
     /** Returns whether the instance has capacity for a call beyond its round robin share. */
     boolean canTakeOver(long nowNanos) {
-        // If a few calls are very long, the latest answers of a healthy instance are often far
-        // below the average. Its typical answer, the geometric mean, is then still like those of
-        // its siblings.
+        // Give no extra calls to an instance that answers suspiciously fast, because it may not be
+        // doing the work. Compare the geometric means too, because a few very long calls can
+        // inflate the group's average and make a healthy instance look too fast.
         boolean isTooQuick =
                 successes > 0
                         && averageNanos < TOO_QUICK_FACTOR * group.usualNanos()
@@ -145,9 +149,9 @@ final class ConcurrencyLimiter {
     }
 
     /**
-     * Returns whether the instance may take a call from another priority level. It may get no
-     * regular calls that would raise its limit, so one call is always allowed unless it was
-     * recently overloaded.
+     * Returns whether the instance has capacity for a call that is redirected from another priority
+     * level. An idle instance always qualifies unless it was recently overloaded, because without
+     * any calls its concurrency limit could never rise again.
      */
     boolean canStandIn(long nowNanos) {
         boolean isRested =

@@ -13,18 +13,22 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The instances of a service to which a caller cannot connect, and the checks of their connections.
- * The lock of the caller guards it.
+ * Tracks the instances that are ejected (excluded from load balancing) because the caller cannot
+ * connect to them, and schedules connection checks for them. Guarded by the lock of the {@link
+ * Caller}.
  *
- * <p>A failed connection ejects an instance at once. A check then confirms that or ends it, because
- * the client's failure may be about something else, such as the target of a redirect. Further
- * checks find out when the instance is back, so that no call has to.
+ * <p>A failed connection ejects an instance immediately. A check then confirms or lifts the
+ * ejection, because the failure may have concerned another host, such as the target of a redirect.
+ * Further checks detect when the instance is back, without risking a real call.
  */
 final class EjectionTracker {
     /** The minimum time between two checks of an instance, unless a call to it fails. */
     private static final long CHECK_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** No ejected instance is checked again while this many checks are running. */
+    /**
+     * The limit on concurrent connection checks, at which rechecks of unreachable instances are
+     * postponed. The first check after a failure is never postponed.
+     */
     private static final int MAX_RUNNING_CHECKS = 4;
 
     private final long maxNanos;
@@ -42,12 +46,18 @@ final class EjectionTracker {
     private int runningChecks;
     private long version;
 
-    /** Creates an empty set. If the maximum time of an ejection is zero, nothing is ejected. */
+    /**
+     * Creates a tracker that excludes an unreachable instance for at most {@code maxNanos}. Zero
+     * disables ejection.
+     */
     EjectionTracker(long maxNanos) {
         this.maxNanos = maxNanos;
     }
 
-    /** Ends the ejections that have expired. Returns a number that grows with each change. */
+    /**
+     * Readmits the instances whose ejection has expired, and returns a counter that increases
+     * whenever the set of ejected instances changes.
+     */
     long version(long nowNanos) {
         while (!ejected.isEmpty()) {
             InstanceRecord first = ejected.iterator().next();
@@ -61,7 +71,8 @@ final class EjectionTracker {
 
     void callFailed(Call<?> call, ConnectionFailure failure, long nowNanos) {
         InstanceRecord record = call.record;
-        // If the instance answers other calls meanwhile, this application may just be overloaded.
+        // Do not eject an instance that has answered other calls since this one started, unless it
+        // refused the connection. This application may just be overloaded.
         if (failure != ConnectionFailure.REFUSED && record.hasAnsweredSince(call.startNanos)) {
             return;
         }
@@ -170,9 +181,10 @@ final class EjectionTracker {
     }
 
     /**
-     * Ends all ejections that were not caused by a refused connection. This is called when such an
-     * instance answers a call after all. The fault was then probably local, such as a DNS failure
-     * or a proxy that checks cannot use, so the other ejections are probably wrong too.
+     * Readmits all ejected instances except those that refused a connection. Called when an
+     * instance that was ejected for another reason, such as a timeout, answers a call after all.
+     * The fault was then probably local, such as a DNS failure, so similar ejections are probably
+     * wrong too.
      */
     private void endAllButRefused(long nowNanos) {
         for (InstanceRecord record : List.copyOf(ejected)) {

@@ -16,7 +16,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The calls to a service that go to other sites. Immutable.
+ * Describes how the calls to a service are divided between the local site and other sites during a
+ * failover. Immutable.
  *
  * <p>If this site has no instance to call, the first other site that has some gets the calls. If it
  * has fewer than the service {@linkplain Site#MIN_INSTANCES needs}, one instance of another site
@@ -24,17 +25,20 @@ import java.util.stream.Collectors;
  * sixth of the calls.
  *
  * @param here number of instances of this site that get calls
- * @param needed number of instances that the service needs here; 1 if no instance here says so
- * @param shares the part of all calls that each other site gets, above 0 and up to 1, in the order
- *     of failover. Not empty
+ * @param needed the minimum number of local instances that the service declares, or 1 by default
+ * @param shares maps the name of each other site to its fraction of all calls, above 0 and up to 1,
+ *     in failover order. Not empty
  * @since 0.1.0
  */
 @UnstableApi
 public record Failover(int here, int needed, Map<String, Double> shares) {
-    /** Maximum number of instances that a service can need. A higher number counts as this one. */
+    /**
+     * Upper bound for the {@link Site#MIN_INSTANCES} metadata value. Higher values are clamped to
+     * it.
+     */
     private static final int MAX_NEEDED = 1000;
 
-    /** Copies the shares. */
+    /** Makes an unmodifiable copy of {@code shares}, keeping its order. */
     public Failover {
         shares = Collections.unmodifiableMap(new LinkedHashMap<>(shares));
     }
@@ -91,8 +95,8 @@ public record Failover(int here, int needed, Map<String, Double> shares) {
         }
         List<E> called = new ArrayList<>(levels.get(0));
         if (!candidate.apply(called.get(0)).site().isEmpty()) {
-            // There is no local instance, so an ingress does not need duplicate entries to get its
-            // share of the calls.
+            // All calls go to another site, so remove duplicate addresses. That site's ingress
+            // proxy is listed several times only to weight it against local instances.
             Set<Target> seen = new HashSet<>();
             called.removeIf(it -> !seen.add(target.apply(it)));
             return called;
@@ -106,7 +110,10 @@ public record Failover(int here, int needed, Map<String, Double> shares) {
         return called;
     }
 
-    /** Returns empty if all candidates are local. */
+    /**
+     * Computes each other site's share of the calls, assuming that they are spread evenly over
+     * {@code called}. Returns empty if all those instances are local.
+     */
     static Optional<Failover> of(List<Candidate<CatalogEntry>> called, int needed) {
         Map<String, Double> shares = new LinkedHashMap<>();
         called.forEach(it -> shares.merge(it.site(), 1.0, Double::sum));
@@ -119,8 +126,8 @@ public record Failover(int here, int needed, Map<String, Double> shares) {
     }
 
     /**
-     * Returns how many instances an entry says that its service needs, or 1 if it is missing or
-     * invalid.
+     * Returns the instance's {@link Site#MIN_INSTANCES} metadata value, or 1 if the value is
+     * missing or invalid.
      */
     private static int minInstances(CatalogEntry entry) {
         String text = entry.instance().metadata().get(Site.MIN_INSTANCES);

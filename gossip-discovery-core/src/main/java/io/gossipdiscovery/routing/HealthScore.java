@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * Rates the health of an instance from 0 to 1, which determines how a caller splits calls among
  * priorities. It is an absolute measure, whereas {@link OutlierDetector} compares an instance with
- * its siblings. Not thread-safe.
+ * the service's other instances. Not thread-safe.
  *
  * <p>The score drops to 0 if most calls fail. It recovers gradually (slow start), so that a cold
  * JVM does not get all calls at once, and more slowly after each relapse.
@@ -21,12 +21,13 @@ final class HealthScore {
     static final double RECOVERED_RATE = 0.25;
 
     /**
-     * A priority level does not take over calls from another one if its rate of declined calls,
-     * such as HTTP 404, is higher by more than this.
+     * Calls do not fail over to a group of instances whose rate of responses such as HTTP 404
+     * exceeds that of the original group by more than this. Such instances probably cannot serve
+     * the requests.
      */
     static final double MAX_EXTRA_DECLINE_RATE = 0.5;
 
-    /** The score of an instance that has just recovered. */
+    /** The health score with which a recovered instance starts, before it ramps up to 1. */
     private static final double FIRST_VALUE = 0.05;
 
     /**
@@ -71,8 +72,8 @@ final class HealthScore {
     }
 
     /**
-     * Returns whether past calls count against the instance, so that it needs trial calls to show
-     * that it has recovered.
+     * Returns whether the instance has recently failed or declined so many calls that it needs
+     * trial calls to show that it has recovered.
      */
     boolean needsTrial() {
         return failureRate >= RECOVERED_RATE || declineRate > MAX_EXTRA_DECLINE_RATE;
@@ -87,12 +88,12 @@ final class HealthScore {
     }
 
     /**
-     * Records the outcome of a call. If calls to all siblings have been failing, a single fault
-     * marks this instance as failing, so that a large site fails over almost as quickly as a small
-     * one.
+     * Records the outcome of a call. If calls to all instances of the site have been failing, a
+     * single fault marks this instance as failing, so that a large site fails over almost as
+     * quickly as a small one.
      *
-     * @param faultsInARow 0 if the call had no fault. Otherwise, the length of the series of faults
-     *     that the instance and its siblings have together
+     * @param faultsInARow the number of consecutive failed calls across the instance's {@link
+     *     SiblingBaseline group}, including this call, or 0 if this call did not fail
      */
     void add(long faultsInARow, long nowNanos) {
         failureRate += ((faultsInARow > 0 ? 1 : 0) - failureRate) / WINDOW;

@@ -10,34 +10,41 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Everything that one caller knows about one process. The lock of the caller guards it. */
+/**
+ * The call statistics, health and connection state that a {@link Caller} keeps for one service
+ * instance. Guarded by the lock of that caller.
+ */
 final class InstanceRecord {
     /** The number of recent calls that {@link CallStatistics} reports on. */
     private static final int SHOWN_CALLS = 20;
 
     final Target target;
     final SiblingBaseline group;
-    final ConcurrencyLimiter load;
+    final ConcurrencyLimiter limiter;
     final OutlierDetector detector;
     final HealthScore health = new HealthScore();
     final DecayingCounter startedCalls = new DecayingCounter();
 
-    /** The latest description of the instance. */
+    /** The instance's priority and routing attributes, as last passed to {@link Caller#update}. */
     Candidate<?> candidate;
 
     /**
-     * The round robin counter of the levels that begin with this instance. It is kept here because
-     * the levels are built anew for each call if the application's rules filter the instances.
+     * The round robin counter of any {@link PriorityLevel} whose first member is this instance. The
+     * level cannot store the counter itself, because it is rebuilt for each call if the application
+     * filters the instances.
      */
-    int turn;
+    int roundRobinCounter;
 
     /**
      * Whether the next call in this instance's priority level goes to a random member instead of
      * following the round robin.
      */
-    boolean insertsTurn;
+    boolean picksRandomlyNext;
 
-    /** Null unless the instance is ejected. */
+    /**
+     * The connection failure for which the instance is excluded from limiter balancing, or null if
+     * it is not excluded.
+     */
     @Nullable Ejection ejection;
 
     /**
@@ -49,7 +56,7 @@ final class InstanceRecord {
     /** Whether a check of the connection is waiting or running. */
     boolean hasCheck;
 
-    /** When the latest check has started or ended; null if there was none. */
+    /** When the latest connection check finished, or null if there was none. */
     @Nullable Long checkedNanos;
 
     /** When the instance has last answered a call; null if it never has. */
@@ -61,13 +68,19 @@ final class InstanceRecord {
      */
     boolean isPinned;
 
-    /** Whether the instance is no longer a candidate. Calls that end later do not count. */
+    /**
+     * Whether the instance has been removed from the {@link Caller}'s list. Calls that finish
+     * afterwards do not update this record.
+     */
     boolean isGone;
 
     private long outlierSinceNanos;
     private int shownCalls;
 
-    /** One bit for each of the latest calls. The lowest bit is the last call. */
+    /**
+     * Bit masks of the recent calls that were unsuccessful, declined or slow, respectively. The
+     * lowest bit stands for the latest call.
+     */
     private int failedBits;
 
     private int declinedBits;
@@ -78,7 +91,7 @@ final class InstanceRecord {
         this.target = target;
         this.candidate = candidate;
         this.group = group;
-        this.load = new ConcurrencyLimiter(group);
+        this.limiter = new ConcurrencyLimiter(group);
         this.detector = new OutlierDetector(group);
     }
 
@@ -89,12 +102,13 @@ final class InstanceRecord {
         if (!detector.isOutlier()) {
             outlierSinceNanos = nowNanos;
         }
-        // Ignore a declined call if the application's rules pinned it to this instance, as sticky
-        // sessions do. The siblings get different requests, so their rates are not comparable.
+        // For outlier detection, ignore a response such as HTTP 404 if the call was pinned to this
+        // instance, as with sticky sessions. The other instances get different requests, so their
+        // rates are not comparable.
         if (!call.isPinned || outcome != Outcome.DECLINED) {
             detector.add(isSuccess, isSlow, nowNanos);
         }
-        load.end(call, outcome, nowNanos);
+        limiter.end(call, outcome, nowNanos);
         if (isSuccess) {
             group.addSuccess(duration, nowNanos);
         }
@@ -117,16 +131,16 @@ final class InstanceRecord {
     }
 
     /**
-     * Describes the latest calls.
+     * Returns a snapshot of this instance's recent call statistics.
      *
-     * @param all the records of the service
-     * @param allCalls the recent calls to all of them
+     * @param all the records of all instances of the service
+     * @param allCalls the number of recent calls to all those instances
      */
     CallStatistics statistics(Collection<InstanceRecord> all, double allCalls, long nowNanos) {
         return new CallStatistics(
                 allCalls > 0 ? Math.min(1, startedCalls.at(nowNanos) / allCalls) : 0,
-                load.running(nowNanos),
-                Duration.ofNanos(load.averageNanos()),
+                limiter.running(nowNanos),
+                Duration.ofNanos(limiter.averageNanos()),
                 shownCalls,
                 Integer.bitCount(failedBits & ~declinedBits),
                 outlier(all));
@@ -146,7 +160,7 @@ final class InstanceRecord {
 
     /**
      * Explains why the instance is no longer an outlier. It has not necessarily recovered, because
-     * its siblings may have stopped or become just as bad.
+     * the other instances may have stopped or become just as bad.
      */
     String whyNoOutlier() {
         int failures = Integer.bitCount(failedBits & ~declinedBits);

@@ -13,12 +13,16 @@ import io.gossipdiscovery.annotation.UnstableApi;
 @UnstableApi
 public enum Offer {
     /**
-     * The instances that a discovery client would list if it knew the ejections. This is also the
-     * list for a load balancer that knows no priorities.
+     * The best instances to which the caller can connect: those of the highest priority,
+     * supplemented with standby instances if there are too few. This list suits a load balancer
+     * that is unaware of priorities.
      */
     PREFERRED,
-    /** The instances of all priorities, except the ejected ones. */
+    /**
+     * The instances of all priorities, except those that are ejected because the caller cannot
+     * connect to them.
+     */
     CONNECTABLE,
-    /** All candidates. */
+    /** The instances of all priorities, including those to which the caller cannot connect. */
     ALL
 }

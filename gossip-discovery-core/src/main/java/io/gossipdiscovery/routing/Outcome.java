@@ -13,7 +13,8 @@ public enum Outcome {
     SUCCESS,
     /**
      * The instance has answered without doing the work, as with HTTP status 302 or 404. That counts
-     * against it only if it does so more often than its siblings, and never causes a failover.
+     * against it only if it does so more often than the service's other instances, and never causes
+     * a failover.
      */
     DECLINED,
     /** The instance limits the rate of calls, as with HTTP status 429. It causes no failover. */
@@ -25,8 +26,8 @@ public enum Outcome {
     /** The caller has stopped waiting, because of a timeout or a time limiter. */
     TIMEOUT,
     /**
-     * The call has ended for a reason of the caller, for example because its own client has hung
-     * up. It causes no failover.
+     * The calling application cancelled the call for its own reasons, for example because its own
+     * client disconnected. It causes no failover.
      */
     ABANDONED;
 
@@ -41,7 +42,10 @@ public enum Outcome {
         return status < 300 || status == 304 ? SUCCESS : DECLINED;
     }
 
-    /** Returns whether another priority should get the calls if most of them end in this way. */
+    /**
+     * Returns whether this outcome counts as a failure of the instance. If most calls fail, traffic
+     * moves to instances of a lower priority.
+     */
     boolean isFault() {
         return this == ERROR || this == UNAVAILABLE || this == TIMEOUT;
     }

@@ -3,8 +3,9 @@ package io.gossipdiscovery.routing;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Collects evidence that an instance has more bad calls than its siblings. A call is bad unless it
- * succeeds within four times the usual duration. Not thread-safe.
+ * Collects evidence that an instance has more bad calls than its siblings, the service's other
+ * instances with the same site and API version. A call is bad unless it succeeds within four times
+ * the usual duration. Not thread-safe.
  *
  * <p>The method is the CUSUM test (Page, 1954). Each call adds the logarithm of a likelihood ratio:
  * how much more likely its outcome is if the instance fails a third of its calls than if it is like
@@ -15,30 +16,39 @@ import java.util.concurrent.TimeUnit;
  * an outlier, and has a much higher threshold.
  */
 final class OutlierDetector {
-    /** The additional fraction of bad calls that the statistical test is tuned to detect. */
+    /**
+     * The test is tuned to detect an instance on which this fraction of the calls fail or are slow,
+     * on top of the rate of the other instances.
+     */
     private static final double EXTRA_BAD_SHARE = 1 / 3.0;
 
     /** The approximate number of recent calls that an instance's statistics cover. */
     private static final double MEMORY = 200;
 
-    /** Before any call is known, this part of the calls is assumed to be bad. */
+    /**
+     * The fraction of failed or slow calls that is assumed for the other instances until real calls
+     * have been observed.
+     */
     private static final double PRIOR_BAD_SHARE = 0.2;
 
     /**
-     * The maximum suspicion score, which ensures that a recovered instance gets its normal share
-     * again within a minute.
+     * The cap on the suspicion score, which diverts calls away from an instance. The cap ensures
+     * that a recovered instance regains its normal share within a minute.
      */
     private static final double MAX_SUSPICION = 7;
 
-    /** The maximum suspicion score that slow but successful calls can cause. */
+    /**
+     * The cap on the suspicion score that slow but successful calls can cause, so that a slow
+     * instance loses less traffic than a failing one.
+     */
     private static final double MAX_SUSPICION_IF_SLOW = 3;
 
     /** The time in which the suspicion score decays by one. */
     private static final double FADE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /**
-     * All calls in this time count as one piece of evidence, because the calls of a burst fail
-     * together.
+     * The calls within this interval are averaged into one sample for outlier detection, because
+     * calls in a burst tend to fail together and are not independent evidence.
      */
     private static final long EVIDENCE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -95,11 +105,11 @@ final class OutlierDetector {
         intervalCalls++;
         intervalBadCalls += isBad ? 1 : 0;
         if (siblingCalls < 1) {
-            // Without siblings to compare with, an instance cannot be an outlier.
+            // Without other instances to compare with, an instance cannot be an outlier.
             evidence = 0;
         } else if (calls == 0 || nowNanos - evidenceNanos >= EVIDENCE_INTERVAL_NANOS) {
-            // Also consider the siblings' recent rate of bad calls, because the long-term rate lags
-            // behind when all instances start failing at once.
+            // Also consider the other instances' recent rate of bad calls, because the long-term
+            // rate lags behind when all instances start failing at once.
             double badShare = Math.max(usualBadShare, recentBadShareOfSiblings(nowNanos));
             double bad = intervalBadCalls / intervalCalls;
             double average = bad * logRatio(true, badShare) + (1 - bad) * logRatio(false, badShare);
@@ -138,7 +148,8 @@ final class OutlierDetector {
     }
 
     /**
-     * Subtracts the counts of a removed instance from the totals that it shares with its siblings.
+     * Subtracts this instance's call counts from the totals in its {@link SiblingBaseline}. Called
+     * when the instance is removed.
      */
     void leaveGroup() {
         group.calls -= calls;

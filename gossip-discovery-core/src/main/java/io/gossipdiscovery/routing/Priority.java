@@ -12,8 +12,9 @@ public enum Priority {
     /** The instance runs in this site and has no known problem. */
     HEALTHY,
     /**
-     * The instance gets calls if there are too few healthy ones, or if those fail. It runs in
-     * another site, or the other registry of a migration does not list it yet.
+     * The instance gets calls if there are too few healthy ones, or if those fail. This applies to
+     * instances in other sites and, during a migration from a registry such as Eureka, to instances
+     * that the registry does not list yet.
      */
     STANDBY,
     /**

@@ -16,44 +16,50 @@ import java.util.function.Function;
  * A group of instances with the same priority, rank and site, which share calls equally while they
  * are healthy. Guarded by the lock of the {@link Caller}.
  *
- * <p>Instances are chosen by round robin. A call is handed over to a sibling only if the chosen
- * instance performs worse or has a backlog, and the sibling is better and has spare capacity. Fast
- * error responses therefore attract no calls, and healthy instances are not overloaded with the
- * calls of an outlier.
+ * <p>Instances are chosen by round robin. A call is redirected to a sibling (another instance of
+ * the group) only if the chosen instance performs worse or has a backlog, and the sibling is better
+ * and has spare capacity. Fast error responses therefore attract no calls, and healthy instances
+ * are not overloaded with the calls of an outlier.
  */
 final class PriorityLevel<T> {
     /**
-     * Maximum number of siblings that are considered for taking over a call, which keeps the cost
-     * of a choice constant.
+     * Maximum number of other instances that are considered when a call is redirected from a slow
+     * or failing one. The limit keeps the cost of a choice constant.
      */
     private static final int MAX_ASKED = 5;
 
     /**
-     * The probability that an extra random pick is inserted into the round robin after a handover.
-     * If requests alternate, such as a GET that finds nothing and a POST, round robin sends each
-     * kind to the same instance, which then looks bad. The random pick shifts that pattern without
-     * favoring any instance.
+     * The probability that a random pick is inserted into the round robin after a call was
+     * redirected to a better instance. If request types alternate, such as a GET that returns 404
+     * and a POST, strict round robin can send all requests of one type to the same instance, which
+     * then looks faulty. The random pick breaks that pattern without favoring any instance.
      */
-    private static final double EXTRA_TURN_CHANCE = 0.5;
+    private static final double RANDOM_PICK_CHANCE = 0.5;
 
-    /** Differences between suspicion scores up to this value are treated as noise. */
+    /**
+     * If the {@link OutlierDetector#suspicion(long)} scores of two instances differ by at most this
+     * much, the difference is treated as noise and redirects no calls.
+     */
     private static final double TOLERATED_SUSPICION = 1;
 
     /**
-     * A candidate together with its call record. The ingress of another site may appear as several
-     * members.
+     * An instance together with its call statistics. Another site's ingress proxy may appear
+     * several times, to give it a larger share of the calls.
      */
     record Member<T>(Candidate<T> candidate, InstanceRecord record) {}
 
     final List<Member<T>> members;
 
     /**
-     * The members inside the preferred zone and those outside it, as two levels. Empty unless there
-     * are both.
+     * This level split into two sublevels: the instances in the caller's preferred zone, followed
+     * by all others. The list is empty if either group would be empty.
      */
     final List<PriorityLevel<T>> zones;
 
-    /** Whether this is one of the {@link #zones} of another level. */
+    /**
+     * Whether this is a sublevel that was created by splitting a priority level by availability
+     * zone. See {@link #zones}.
+     */
     final boolean isZone;
 
     /** The members without repetitions. Null until it is needed. */
@@ -71,14 +77,20 @@ final class PriorityLevel<T> {
         }
     }
 
-    /** Returns the levels of these members in the order in which they get calls. */
+    /**
+     * Groups the instances by priority, rank and site, and returns the groups in the order in which
+     * they get calls.
+     */
     static <T> List<PriorityLevel<T>> of(List<Member<T>> members) {
         return split(members, Member::candidate).stream()
                 .map(it -> new PriorityLevel<>(it, false))
                 .toList();
     }
 
-    /** Sorts elements by the levels of their candidates. Sites keep their order. */
+    /**
+     * Groups the elements by the priority, rank and site of their {@link Candidate}, and sorts the
+     * groups by priority and rank. Groups that differ only in their site keep their original order.
+     */
     static <E> List<List<E>> split(List<E> elements, Function<E, Candidate<?>> candidate) {
         List<List<E>> levels = new ArrayList<>();
         for (E element : elements) {
@@ -121,8 +133,9 @@ final class PriorityLevel<T> {
     }
 
     /**
-     * Returns the sum of the instances' health scores, capped at {@code limit}. The cap is scaled
-     * by the best score, so that a large level regains its calls as gradually as a small one.
+     * Returns the sum of the instances' health scores, capped at {@code limit}. The cap is
+     * multiplied by the best score. Otherwise, many instances in slow start would add up to full
+     * health, and get all their traffic back at once.
      */
     double health(int limit, long nowNanos) {
         if (limit == 1 && members.get(0).record.health.at(nowNanos) == 1) {
@@ -188,15 +201,15 @@ final class PriorityLevel<T> {
     int nextRoundRobin(Collection<Target> excluded, DoubleSupplier random) {
         InstanceRecord keeper = members.get(0).record;
         // As in Spring's round robin, a list with a single instance does not advance the counter.
-        int turn = 0;
+        int index = 0;
         if (members.size() > 1) {
-            turn =
-                    keeper.insertsTurn
+            index =
+                    keeper.picksRandomlyNext
                             ? (int) (random.getAsDouble() * members.size())
-                            : keeper.turn++;
-            keeper.insertsTurn = false;
+                            : keeper.roundRobinCounter++;
+            keeper.picksRandomlyNext = false;
         }
-        int first = Math.floorMod(turn, members.size());
+        int first = Math.floorMod(index, members.size());
         for (int i = 0; i < members.size(); i++) {
             int position = (first + i) % members.size();
             if (!excluded.contains(members.get(position).record.target)) {
@@ -206,18 +219,23 @@ final class PriorityLevel<T> {
         return first;
     }
 
-    /** Returns the member at the given position, or a better sibling that should take its call. */
+    /**
+     * Returns the instance that round robin chose at {@code position}, unless it performs badly or
+     * has a backlog and a better instance has spare capacity. In that case, returns the better
+     * instance.
+     */
     Member<T> handOver(
             int position, Collection<Target> excluded, DoubleSupplier random, long nowNanos) {
         InstanceRecord own = members.get(position).record;
         double suspicion = own.detector.suspicion(nowNanos);
-        boolean hasBacklog = own.load.hasBacklog(nowNanos);
+        boolean hasBacklog = own.limiter.hasBacklog(nowNanos);
         int siblings = members.size() - 1;
         if (siblings == 0 || suspicion <= TOLERATED_SUSPICION && !hasBacklog) {
             return members.get(position);
         }
-        // With this random margin, an instance whose suspicion score is higher by d keeps a
-        // fraction e^(1-d) of its calls.
+        // Draw a random threshold for redirecting the call, so that traffic shifts gradually. An
+        // instance whose suspicion score exceeds the others' by d keeps a fraction e^(1-d) of its
+        // calls.
         double margin = TOLERATED_SUSPICION - Math.log(1 - random.getAsDouble());
         int first = (int) (random.getAsDouble() * siblings);
         for (int i = 0; i < Math.min(MAX_ASKED, siblings); i++) {
@@ -231,11 +249,12 @@ final class PriorityLevel<T> {
             boolean isLessBusy =
                     hasBacklog
                             && difference >= -TOLERATED_SUSPICION
-                            && other.load.running(nowNanos) < own.load.running(nowNanos);
+                            && other.limiter.running(nowNanos) < own.limiter.running(nowNanos);
             if ((difference > margin || isLessBusy)
-                    && other.load.canTakeOver(nowNanos)
+                    && other.limiter.canTakeOver(nowNanos)
                     && !excluded.contains(other.target)) {
-                members.get(0).record.insertsTurn |= random.getAsDouble() < EXTRA_TURN_CHANCE;
+                members.get(0).record.picksRandomlyNext |=
+                        random.getAsDouble() < RANDOM_PICK_CHANCE;
                 return sibling;
             }
         }

@@ -5,8 +5,8 @@ import java.util.Deque;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides whether most of the calls to one service fail. Unlike {@link OutlierDetector}, it
- * compares nothing, so it also notices if all instances fail alike.
+ * Decides whether most of the calls to one service fail. Unlike {@link OutlierDetector}, it does
+ * not compare instances with each other, so it also notices if all instances fail alike.
  *
  * <p>It counts the calls of each second in which there were any. So a service that is called once a
  * minute is judged by its last few calls, and a busy one by the last half minute. Thread-safe.
@@ -39,12 +39,18 @@ final class RecentCalls {
      */
     private static final long MIN_IDLE_NANOS = 30 * SECOND_NANOS;
 
-    /** Calls are forgotten after this time, or if there are more than {@link #MAX_SECONDS}. */
+    /**
+     * Calls older than this are ignored. In addition, only the latest {@link #MAX_SECONDS}
+     * one-second buckets are kept.
+     */
     private static final long MEMORY_NANOS = TimeUnit.HOURS.toNanos(1);
 
     private static final int MAX_SECONDS = 60;
 
-    /** The seconds in which calls have ended, the latest first. */
+    /**
+     * The call and failure counts in one-second buckets, newest first. Seconds without calls have
+     * no bucket.
+     */
     private final Deque<Second> seconds = new ArrayDeque<>();
 
     private static final class Second {

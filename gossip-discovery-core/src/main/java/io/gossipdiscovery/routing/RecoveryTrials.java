@@ -17,10 +17,15 @@ import java.util.function.DoubleSupplier;
  * counts as healthy again. So a recovery is confirmed soon, and a lasting failure costs few calls.
  */
 final class RecoveryTrials {
-    /** One call in this many may be a trial. */
+    /**
+     * One call in this many may be sent to a failing instance, to test whether it has recovered.
+     */
     private static final int CALLS_PER_TRIAL = 200;
 
-    /** If calls are rare, a trial is due after this time. */
+    /**
+     * The time after which a failing instance gets a trial call, even if there have been fewer than
+     * {@link #CALLS_PER_TRIAL} calls since the last one.
+     */
     private static final long INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final DoubleSupplier random;
@@ -33,7 +38,10 @@ final class RecoveryTrials {
 
     private long lastNanos;
 
-    /** The instance of the latest trial, unless that has failed. */
+    /**
+     * The instance that received the latest trial call, which is preferred for the next one. Null
+     * if that call failed.
+     */
     private @Nullable InstanceRecord latest;
 
     private boolean isRunning;
@@ -48,15 +56,17 @@ final class RecoveryTrials {
     }
 
     /**
-     * Returns whether a trial was due on an earlier call, which had no failing instance to test.
+     * Returns whether a trial call was already due earlier but was not made, because no failing
+     * instance was among the choices.
      */
     boolean isOverdue() {
         return callsUntilTrial < 0;
     }
 
     /**
-     * Starts a trial if one is due, and returns its instance. Only levels are tested that would get
-     * calls if they were healthy.
+     * Returns a failing instance that should get the next call as a test of its recovery, or null
+     * if no trial is due. Only priority levels that would get calls if they were healthy are
+     * considered.
      */
     <T> @Nullable Member<T> start(
             List<PriorityLevel<T>> levels, double[] shares, int needed, long nowNanos) {
@@ -79,7 +89,10 @@ final class RecoveryTrials {
         return startAmong(failing, nowNanos);
     }
 
-    /** Starts a trial of one of these instances, unless none of them is failing. */
+    /**
+     * Chooses one of the failing instances in the list for a trial call, or returns null if none is
+     * failing.
+     */
     <T> @Nullable Member<T> startAmong(List<Member<T>> members, long nowNanos) {
         List<Member<T>> failing =
                 members.stream().filter(it -> it.record().health.needsTrial()).toList();

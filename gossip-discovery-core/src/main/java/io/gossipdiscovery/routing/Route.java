@@ -81,8 +81,8 @@ public final class Route {
     }
 
     /**
-     * Returns a copy of this route that reflects the ejections and the failover of a {@link
-     * Caller}.
+     * Returns a copy of this route that shows where a {@link Caller} actually sends calls, given
+     * the instances that it cannot reach and its current failover.
      */
     Route asCalled(Set<Target> called, Set<Target> ejected, Optional<Failover> failover) {
         Set<CatalogEntry> listed = new HashSet<>(entries);
@@ -118,15 +118,24 @@ public final class Route {
         /** The node of the instance has failed and come back several times. */
         FLAPPING("it has failed and come back several times"),
         /**
-         * The node of the instance does not reply, or the bridge that holds it has lost touch with
-         * it.
+         * The instance's node does not reply, or the node that announces the instance on its
+         * behalf, such as a Eureka bridge, has lost contact with it.
          */
         SUSPECT("it has stopped replying or sending heartbeats"),
-        /** The instance is about to stop, or has just become unready or been put on hold. */
+        /**
+         * The instance is about to stop, or has just become unready or been taken out of service by
+         * an operator.
+         */
         DRAINING("it is about to stop or to go out of service"),
-        /** Most calls to the instance and its siblings fail, and another priority does better. */
+        /**
+         * Most calls to the instances of this priority fail, so calls go to instances of another
+         * priority that perform better.
+         */
         FAILING("most calls to it have failed"),
-        /** The node of the instance was declared dead. It is only a last resort. */
+        /**
+         * The instance's node was declared dead, so the instance is called only if there is no
+         * better one.
+         */
         DEAD("its node was declared dead"),
 
         /**
@@ -136,9 +145,15 @@ public final class Route {
         UNREACHABLE("no node vouches for it, and its port accepts no connection"),
         /** The caller could not connect to the instance. */
         EJECTED("this application could not connect to it"),
-        /** The instance runs in another site, which is not linked now. It is only a last resort. */
+        /**
+         * The instance runs in another site to which the link is down, so it is called only if
+         * there is no better instance.
+         */
         SITE_DISCONNECTED("its site is disconnected"),
-        /** The instance runs in a site that an operator has drained. It is only a last resort. */
+        /**
+         * The instance runs in a site that an operator has drained, so it is called only if there
+         * is no better instance.
+         */
         SITE_DRAINED("its site is drained"),
 
         /** The instance runs in another site, and the service has enough nearer ones. */
@@ -205,15 +220,17 @@ public final class Route {
     }
 
     /**
-     * Returns each {@linkplain Catalog#remote remote} instance that gets no calls, and why. {@link
-     * #leftOut} does not have them.
+     * Maps each {@linkplain Catalog#remote instance in another site} that gets no calls to the
+     * reason. These instances are not included in {@link #leftOut}.
      */
     @UnstableApi
     public Map<CatalogEntry, Reason> remoteLeftOut() {
         return remoteLeftOut;
     }
 
-    /** Returns which calls go to {@linkplain Catalog#remote remote} instances. Empty if none do. */
+    /**
+     * Returns the share of the calls that goes to each other site, or empty if no calls fail over.
+     */
     @UnstableApi
     public Optional<Failover> failover() {
         return failover;

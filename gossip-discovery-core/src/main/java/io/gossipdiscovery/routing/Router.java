@@ -20,8 +20,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Gives each instance of a service its {@link Priority}, from what gossip knows. A {@link Caller}
- * adds what calls have shown.
+ * Gives each instance of a service its {@link Priority}, based on its state in the {@link Catalog}.
+ * The outcomes of actual calls are taken into account separately, by a {@link Caller}.
  *
  * <pre>{@code
  * Router router = Router.create().withFilter(instance -> instance.version().startsWith("2."));
@@ -46,7 +46,7 @@ import java.util.stream.Stream;
  * {@code DRAINING}.
  *
  * <p>Thread-safe, and takes no lock while nothing changes. Each {@code with} method returns a new
- * router. Keep it, because it remembers its routes.
+ * router. Reuse a router, because it caches its routes.
  *
  * @since 0.1.0
  */
@@ -56,7 +56,10 @@ public final class Router {
      */
     private static final int MAX_OUTDATED = 64;
 
-    /** The reasons that make an instance a last resort, the most promising first. */
+    /**
+     * The conditions that demote an instance to {@link Priority#LAST_RESORT}, in the order in which
+     * such instances get calls.
+     */
     private static final List<Reason> LAST_RESORTS =
             List.of(
                     Reason.FLAPPING,
@@ -163,9 +166,9 @@ public final class Router {
         List<Candidate<CatalogEntry>> candidates = new ArrayList<>();
         for (CatalogEntry entry : here) {
             Reason reason = reasons.get(entry);
-            // Among the last resorts of this site, all instances that answer get the same rank.
-            // This does not apply to imported instances. They all become last resorts at the same
-            // time, so the first one to pass its check would briefly get all calls.
+            // Give all suspect or dead local instances whose port answers the same rank, so that
+            // they share the calls. Instances of other sites are excluded: they all become suspect
+            // at once, so the first to pass its port check would briefly get all calls.
             boolean sharesCalls = entry.site().isEmpty() && isAnswering(entry, reason, checks);
             add(candidates, entry, sharesCalls ? Reason.SUSPECT : reason, "");
         }
@@ -175,8 +178,8 @@ public final class Router {
                     && (reason == Reason.STANDBY || LAST_RESORTS.contains(reason))) {
                 reasons.put(entry, Reason.SITE_DRAINED);
             }
-            // An ingress represents several instances, so it is listed several times to get their
-            // share of the calls.
+            // Another site's ingress proxy represents several instances, so it is listed several
+            // times to get their share of the calls.
             for (int place = 1; place <= Math.min(entry.instanceCount(), needed); place++) {
                 add(candidates, copy(entry, place), reasons.get(entry), entry.site().orElseThrow());
             }
@@ -185,9 +188,10 @@ public final class Router {
     }
 
     /**
-     * Treats last-resort instances that probably work as healthy if they outnumber the healthy
-     * ones. This only takes load off healthy instances, and never prevents a failover to another
-     * site.
+     * Promotes instances that are flapping, or suspect or dead but still answering on their port,
+     * to healthy if they outnumber the healthy ones. This keeps the few healthy instances from
+     * being overloaded. Suspect and dead instances are not promoted if no instance is healthy, so
+     * that calls can fail over to another site.
      */
     private static void applyPanicThreshold(
             List<CatalogEntry> entries,
@@ -250,15 +254,17 @@ public final class Router {
             @Nullable Reason reason,
             String site) {
         Priority priority = site.isEmpty() ? Priority.HEALTHY : Priority.STANDBY;
-        // A held instance is identified by its claim, so its call history is reset when it changes,
-        // but not when another node takes it over.
+        // Call statistics are reset when this value changes. For an instance announced on behalf of
+        // another process, use its version number instead of the node id, so that the statistics
+        // survive when a different node takes over announcing it.
         Object process = entry.hold().<Object>map(CatalogEntry.Hold::claim).orElse(entry.node());
         Candidate<CatalogEntry> candidate =
                 Candidate.of(entry, priority).withSite(site).withProcess(process);
         if (!site.isEmpty()) {
             candidate = candidate.withSiteWeight(entry.siteWeight());
         }
-        // An instance that was already draining when its node became suspect has probably stopped.
+        // Rank an instance as dead if it was already draining when its node became suspect, because
+        // it has probably stopped.
         boolean hasProbablyEnded = reason == Reason.SUSPECT && entry.isDraining();
         int rank = LAST_RESORTS.indexOf(hasProbablyEnded ? Reason.DEAD : reason);
         if (rank >= 0) {

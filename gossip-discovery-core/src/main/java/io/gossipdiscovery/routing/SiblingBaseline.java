@@ -7,12 +7,15 @@ import java.util.concurrent.TimeUnit;
  * each of them is measured. Not thread-safe.
  */
 final class SiblingBaseline {
-    /** The usual duration is an average over about this time. */
+    /**
+     * The approximate time window of the moving average of call durations, {@link #usualNanos()}.
+     */
     private static final double USUAL_OVER_NANOS = TimeUnit.MINUTES.toNanos(10);
 
     /**
-     * The cap on the time between two calls when they are weighted for the average, so that a call
-     * after a long pause does not dominate it.
+     * Each call is weighted in the average duration by the time since the previous success. That
+     * time is capped at this value, so that one call after a long pause cannot dominate the
+     * average.
      */
     private static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -28,7 +31,10 @@ final class SiblingBaseline {
      */
     private static final long MIN_HANGING_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    /** The sums of the counts that each member's {@link OutlierDetector} keeps. */
+    /**
+     * The number of recent calls to all instances of the group, and how many of them were
+     * unsuccessful or slow. Each instance's {@link OutlierDetector} updates these totals.
+     */
     double calls;
 
     double badCalls;
@@ -48,7 +54,10 @@ final class SiblingBaseline {
         return usualNanos;
     }
 
-    /** Returns the average logarithm of the duration, which rare long calls hardly change. */
+    /**
+     * Returns the mean logarithm of the durations of successful calls. Unlike the plain average, it
+     * is barely affected by a few very long calls.
+     */
     double usualLog() {
         return usualLog;
     }

@@ -19,13 +19,12 @@ final class TrafficSplit {
     private TrafficSplit() {}
 
     /**
-     * Returns the part of the calls that each level gets. The parts add up to 1.
+     * Returns the fraction of the calls that each priority level gets. The fractions add up to 1.
      *
-     * <p>The starting point is the list of a discovery client: the first level, and standby
-     * instances in place of missing ones. The share of each failing instance then moves to a
-     * healthy instance that has none yet, unless that one's level fails about as often. So if all
-     * levels fail alike, the calls stay where they were. Finally, a site that is being drained
-     * passes a part of its calls on.
+     * <p>Initially, the calls go to the first level, supplemented with standby instances if it has
+     * too few. The share of each failing instance then moves to an unused healthy instance, unless
+     * that instance's level fails about as often. If all levels fail alike, no calls move. Finally,
+     * a site that is being drained passes part of its share to another level.
      *
      * @param needed the number of healthy instances that can take all calls
      */
@@ -52,8 +51,9 @@ final class TrafficSplit {
     }
 
     /**
-     * Moves part of a draining site's share to another level. A later site is preferred, because
-     * the earlier levels are already short of instances.
+     * If the level at index {@code from} belongs to a site that is being drained, reduces its share
+     * of the calls to the site's weight and gives the rest to another level. Levels later in the
+     * failover order are preferred, because the earlier ones are already short of instances.
      */
     private static void applySiteWeight(
             List<? extends PriorityLevel<?>> levels, int from, double[] shares) {
@@ -120,8 +120,8 @@ final class TrafficSplit {
     }
 
     /**
-     * Returns the index that a number from 0 to 1 selects, if each index has a range as wide as its
-     * share.
+     * Makes a weighted choice: divides the range from 0 to 1 into intervals as wide as the shares,
+     * and returns the index of the interval that contains {@code fraction}.
      */
     static int draw(double[] shares, double fraction) {
         int last = 0;

@@ -65,7 +65,7 @@ class OnePlaceDecidesTest {
                         "SiteImports", // compares its copies with those of another link node
                         "MemberCatalog",
                         "MemberHistory",
-                        "MemberState",
+                        "TrackedMember",
                         "MemoryCluster", // compares what the nodes list
                         "MonitoredInstance", // shows the status to Admin and Prometheus
                         "OwnAddresses", // asks whether a network interface is up

@@ -8,7 +8,10 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Runs callbacks of the application in order, and limits the memory of those that wait. */
+/**
+ * Runs application callbacks in order, and tracks the memory that the queued callbacks use so that
+ * it can be limited.
+ */
 public final class CallbackQueue {
     /** Memory limit for waiting messages. Above it, new ones are refused. */
     public static final long MAX_WAITING_BYTES = 16L << 20;
@@ -27,7 +30,7 @@ public final class CallbackQueue {
     private final Executor thread;
     private final AtomicLong waitingBytes = new AtomicLong();
 
-    // Used on the thread of the callbacks.
+    // These two fields are accessed only by the thread that runs the callbacks.
     private long loggedNanos = System.nanoTime() - LOG_INTERVAL_NANOS;
     private long failures;
 
@@ -60,7 +63,10 @@ public final class CallbackQueue {
         waitingBytes.addAndGet(bytes);
     }
 
-    /** Runs code of the application, and logs its exception. Called by a callback. */
+    /**
+     * Runs application code and logs anything that it throws. Must be called on the callback
+     * thread.
+     */
     public void runSafely(Runnable code) {
         try {
             code.run();

@@ -40,13 +40,15 @@ public final class SubscriberQueue implements EventQueue {
     private final Consumer<SubscriberQueue> unregister;
     private final List<Subscriber> subscribers = new CopyOnWriteArrayList<>();
     private final List<Consumer<EventsLost>> lossListeners = new CopyOnWriteArrayList<>();
-    private final Map<NodeId, EventsLost> losses = new LruMap<>(MAX_LOSSES); // guarded by itself
+    // Synchronize on this map to access it.
+    private final Map<NodeId, EventsLost> losses = new LruMap<>(MAX_LOSSES);
     private volatile @Nullable Thread lastThread;
 
     /**
      * Creates a queue without subscribers.
      *
-     * @param unregister returns when the queue gets no more events
+     * @param unregister called on close to detach this queue from the node; blocks until no further
+     *     events can arrive
      */
     public SubscriberQueue(ExecutorService thread, Consumer<SubscriberQueue> unregister) {
         this.thread = thread;
@@ -120,7 +122,8 @@ public final class SubscriberQueue implements EventQueue {
             try {
                 all = List.copyOf(losses.values());
             } finally {
-                // Entries left in the map would prevent later losses from being reported.
+                // Clear the map even if copying fails, because the next notification is scheduled
+                // only when the map is empty.
                 losses.clear();
             }
         }

@@ -1,4 +1,4 @@
-/** Limited queues that run callbacks of the application on threads of their own. */
+/** Bounded queues that run application callbacks on dedicated threads. */
 @NullMarked
 package io.gossipdiscovery.internal.callbacks;
 

@@ -11,8 +11,8 @@ import java.util.Map;
 
 /**
  * Maintains the catalog of one node. A failure of discovery alone never removes an instance: if no
- * live node announces it any more, it stays as a last resort until {@link PortChecks} shows that it
- * has stopped.
+ * live node announces it any more, it stays in the catalog with the lowest priority until {@link
+ * PortChecks} shows that it has stopped.
  *
  * <p>This class has no clock, does no I/O and is not thread-safe.
  */
@@ -23,8 +23,9 @@ public final class CatalogKeeper {
     private final PortChecks checks = new PortChecks();
 
     /**
-     * The time at which each node that held instances went away. An entry is kept until its
-     * orphaned instances are demoted to a last resort.
+     * The time at which each node that announced instances for other processes died, left or
+     * restarted. After {@link MemberCatalog#ORPHAN_TIME}, those instances are marked as suspect and
+     * the entry is removed.
      */
     private final Map<MemberCatalog.HolderEnd, Long> endedNanos = new HashMap<>();
 
@@ -79,7 +80,10 @@ public final class CatalogKeeper {
         }
     }
 
-    /** Returns whether nothing will happen until the members change. */
+    /**
+     * Returns whether no port checks or timeouts are pending, so that {@link #advance} need not be
+     * called until the members change.
+     */
     public boolean isIdle() {
         return checks.isEmpty() && endedNanos.isEmpty();
     }

@@ -29,14 +29,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The instances that members hold for others, with one entry for each key, and the links of members
- * to other sites. Immutable.
+ * The part of the catalog with the instances that members announce on behalf of other processes
+ * ("held" instances), and with the members' links to other sites. Immutable.
  *
- * <p>Several members may announce a copy of the same instance, in which case the one with the
- * highest claim (its version number) wins. An orphan is a copy that its member no longer announces.
- * It is listed only until a live member announces or withdraws the same key. The links of a node
- * that has ended stay for as long as its orphans, and at least for {@link
- * MemberCatalog#ORPHAN_TIME}.
+ * <p>If several members announce the same instance, the announcement with the highest version
+ * number ("claim") is listed. If the announcing member goes away, the instance is kept as an
+ * "orphan" until a live member announces or withdraws the same key. The links of that member are
+ * kept for as long as its orphans, and at least for {@link MemberCatalog#ORPHAN_TIME}.
  */
 final class HeldCatalog {
     static final HeldCatalog EMPTY = new HeldCatalog(Map.of(), List.of(), List.of(), 0, null);
@@ -52,7 +51,10 @@ final class HeldCatalog {
                     .thenComparing(copy -> copy.held.holding())
                     .thenComparing(copy -> copy.holder);
 
-    /** The live members that hold instances or have links. */
+    /**
+     * The live members that announce instances for other processes or have links to other sites, by
+     * node id.
+     */
     private final Map<NodeId, Member> holders;
 
     /**
@@ -65,8 +67,8 @@ final class HeldCatalog {
     private final List<EndedLink> endedLinks;
 
     /**
-     * The entries of this site by the name of the service in lower case, sorted by id. No list is
-     * empty.
+     * Maps each lower-case service name to its entries in the local site, sorted by instance id. No
+     * list is empty.
      */
     private final Map<String, List<CatalogEntry>> entries = new HashMap<>();
 
@@ -74,10 +76,11 @@ final class HeldCatalog {
     private final SiteCatalog sites;
 
     /**
-     * One node's announcement or withdrawal of a held instance.
+     * One node's announcement or withdrawal of a {@link HeldInstance}.
      *
-     * @param end the event that orphaned the instance, or null while the node still announces it
-     * @param isOld whether the copy is an orphan that has become a last resort
+     * @param end the event, such as the node's death, after which the node stopped announcing the
+     *     instance, or null if it still does
+     * @param isOld whether the instance is no longer announced and has been demoted to suspect
      */
     private record Copy(
             NodeId holder,
@@ -111,7 +114,10 @@ final class HeldCatalog {
         }
     }
 
-    /** The last state of a link whose node has died, left or restarted. */
+    /**
+     * The last known state of a link to another site, kept after the node that ran the link has
+     * died, left or restarted.
+     */
     private record EndedLink(Site.Link link, MemberCatalog.HolderEnd end, boolean isOld) {
         boolean isReplacedBy(Site.Link other) {
             return other.node().address().equals(link.node().address())
@@ -175,8 +181,10 @@ final class HeldCatalog {
     }
 
     /**
-     * Filters the links of nodes that have gone away. An old link is kept only if it is the latest
-     * one to a site that still has orphaned instances.
+     * Returns which site links of departed nodes must stay in the catalog. A link is dropped once
+     * its node has restarted and announces it again. After {@link MemberCatalog#ORPHAN_TIME}, only
+     * the latest link to each site is kept, and only while instances of that site remain that no
+     * node announces.
      */
     private List<EndedLink> stillNeeded(List<EndedLink> ended, List<Site.Link> live) {
         List<EndedLink> needed = new ArrayList<>();
@@ -211,11 +219,13 @@ final class HeldCatalog {
     }
 
     /**
-     * Returns the held instances after a change of some members, or {@code this}.
+     * Returns the catalog that results from a change of some members, or {@code this} if the change
+     * does not affect it.
      *
      * @param old the earlier state of the members that have changed or are forgotten
      * @param changed the state of the members that have changed or are new
-     * @param nextSeed differs between nodes, see {@link SiteCatalog}
+     * @param nextSeed the random seed with which {@link SiteCatalog} shuffles the instances of
+     *     other sites
      */
     HeldCatalog next(Collection<Member> old, List<Member> changed, long nextSeed) {
         if (old.stream().noneMatch(it -> holders.containsKey(it.id()))
@@ -238,8 +248,9 @@ final class HeldCatalog {
         for (Member it : holders.values()) {
             MemberCatalog.HolderEnd end = new MemberCatalog.HolderEnd(it);
             if (speaking.contains(it.id())) {
-                // Instances that the member still announces or has explicitly withdrawn do not
-                // become orphans.
+                // Keep the instances with which the member had lost contact, in case it has now
+                // released them. The constructor discards those that it still announces or has
+                // withdrawn.
                 it.held().stream()
                         .filter(held -> isDoubted(held, next.getOrDefault(it.id(), it)))
                         .forEach(held -> nextOrphans.add(Copy.orphan(held, end, true)));
@@ -252,8 +263,9 @@ final class HeldCatalog {
     }
 
     /**
-     * Returns whether a holder has lost contact with an instance. A single observer may be wrong,
-     * so if the holder then releases the instance, every node keeps it and checks its port.
+     * Returns whether the member that announces an instance for another process has lost contact
+     * with that process. The member's own network may be at fault, so if it stops announcing such
+     * an instance, every node keeps the instance and checks its port.
      */
     private static boolean isDoubted(HeldInstance held, Member holder) {
         Optional<String> site = held.instance().site();
@@ -296,8 +308,9 @@ final class HeldCatalog {
     }
 
     /**
-     * Removes orphaned instances whose address now belongs to a member, and old orphans whose
-     * holder has been replaced by another node.
+     * Removes {@linkplain CatalogEntry#isOrphan orphans} (instances that no node announces any
+     * more) that are obsolete. An orphan is obsolete if a member now uses its address, or if it has
+     * been demoted to suspect and another node has replaced the one that announced it.
      */
     HeldCatalog withoutReplacedOrphans(List<Member> changed, List<Member> all) {
         if (orphans.isEmpty()) {
@@ -326,9 +339,9 @@ final class HeldCatalog {
     }
 
     /**
-     * Returns whether a member has replaced the holder of an orphan, so that it would announce the
-     * instance if it still existed. A new bridge does not qualify, because it learns of its clients
-     * only from their heartbeats.
+     * Returns whether a member has replaced the node that used to announce the given instance, and
+     * would therefore announce it too if it still existed. A restarted Eureka bridge does not
+     * qualify, because it learns of each client only from the client's next heartbeat.
      */
     private static boolean isSuccessor(Member member, Copy orphan) {
         Member ended = Objects.requireNonNull(orphan.end).holder;
@@ -339,8 +352,8 @@ final class HeldCatalog {
         if (site.isEmpty()) {
             return isRestart && orphan.isBeside();
         }
-        // If the member has the other links but none to this site, the site was removed from the
-        // configuration.
+        // A member without a link to the site is still a successor if it is the old node restarted,
+        // or has one of its other links. The site was then removed from the configuration.
         return stateOfLink(member, site.get())
                 .map(it -> it == SiteLink.State.LINKED || it == SiteLink.State.EXPORT_ONLY)
                 .orElseGet(
@@ -358,8 +371,9 @@ final class HeldCatalog {
     }
 
     /**
-     * Demotes the orphaned instances of a holder to a last resort. Instances without a port cannot
-     * be called, so they are removed.
+     * Marks the instances that a departed node announced for other processes as suspect, so that
+     * they are called only if there are no better ones. Instances without a port cannot be called,
+     * so they are removed.
      */
     HeldCatalog afterOrphanTime(MemberCatalog.HolderEnd end) {
         if (!ends().contains(end)) {
@@ -378,8 +392,8 @@ final class HeldCatalog {
     }
 
     /**
-     * Returns the recent deaths, departures and restarts of nodes that left orphaned instances or
-     * links behind.
+     * Returns the deaths, departures and restarts of nodes whose announced instances or site links
+     * are still within their grace period, {@link MemberCatalog#ORPHAN_TIME}.
      */
     List<MemberCatalog.HolderEnd> ends() {
         return Stream.concat(
@@ -391,7 +405,9 @@ final class HeldCatalog {
                 .toList();
     }
 
-    /** Returns the entries of this site whose keys another catalog does not list. */
+    /**
+     * Returns the instances of the local site that this catalog lists and {@code other} does not.
+     */
     List<CatalogEntry> missingIn(HeldCatalog other) {
         List<CatalogEntry> missing = new ArrayList<>();
         entries.forEach(

@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 
 /**
- * Tracks the instances that one node holds or has withdrawn on behalf of other processes. It
+ * Tracks the instances that one node announces or has withdrawn on behalf of other processes. It
  * assigns each a claim, the version number that resolves conflicts between nodes. The mutating
  * methods return whether anything changed. This class has no clock and is not thread-safe.
  */
@@ -25,14 +25,14 @@ public final class HeldInstanceClaims {
     private final ToIntFunction<HeldInstance> size;
     private final SortedMap<Instance.Key, HeldInstance> byKey = new TreeMap<>(HeldInstance.ORDER);
 
-    /** When each withdrawal was made, oldest first. */
+    /** The time at which this node withdrew each instance, by instance key, oldest first. */
     private final Map<Instance.Key, Long> withdrawnNanos = new LinkedHashMap<>();
 
     private int heldBytes;
     private int withdrawnBytes;
 
     /**
-     * Creates the claims of a node that holds nothing.
+     * Creates a tracker without any instances.
      *
      * @param size returns the bytes that an instance adds to the node's metadata
      */
@@ -40,12 +40,18 @@ public final class HeldInstanceClaims {
         this.size = size;
     }
 
-    /** Returns the held instances and the withdrawals that this node announces. */
+    /**
+     * Returns the records to publish in this node's metadata: one for each instance that it
+     * announces for another process, and one for each that it has recently withdrawn.
+     */
     public List<HeldInstance> announced() {
         return List.copyOf(byKey.values());
     }
 
-    /** Returns the node's copy of an instance. */
+    /**
+     * Returns the instance that this node announces under the key, or empty if there is none or it
+     * has been withdrawn.
+     */
     public Optional<Instance> get(Instance.Key key) {
         return Optional.ofNullable(byKey.get(key))
                 .filter(it -> !it.isWithdrawn())
@@ -53,10 +59,10 @@ public final class HeldInstanceClaims {
     }
 
     /**
-     * Starts holding an instance. Its claim is increased only if a different version of the
-     * instance would otherwise win.
+     * Starts announcing an instance on behalf of another process. Its version number is increased
+     * only if that is needed to override a different announcement with the same key.
      *
-     * @throws IllegalArgumentException if the node has no room for it
+     * @throws IllegalArgumentException if this node would announce too many instances or bytes
      */
     public boolean hold(Instance instance, Holding holding, MemberCatalog catalog, NodeId self) {
         HeldInstance mine = byKey.get(instance.key());
@@ -103,15 +109,16 @@ public final class HeldInstanceClaims {
     }
 
     /**
-     * Stops holding an instance. If the instance was withdrawn, the withdrawal is still announced.
+     * Stops announcing an instance from this node, without affecting the announcements of other
+     * nodes. An earlier {@link #withdraw} stays in effect.
      */
     public boolean release(Instance.Key key) {
         return get(key).isPresent() && remove(key);
     }
 
     /**
-     * Announces that an instance is gone, even if it exists only as an orphan in the catalogs of
-     * other nodes.
+     * Publishes a tombstone that removes the instance from the catalogs of all nodes. This works
+     * even if this node does not know the instance.
      */
     public boolean withdraw(Instance.Key key, MemberCatalog catalog, NodeId self, long nowNanos) {
         HeldInstance best = byKey.get(key);
@@ -141,7 +148,10 @@ public final class HeldInstanceClaims {
         return true;
     }
 
-    /** Drops the copies and withdrawals for which another node has a higher claim. */
+    /**
+     * Drops this node's announcement or withdrawal of an instance if another node has published one
+     * with a higher version number.
+     */
     public boolean dropOutdated(MemberCatalog catalog, NodeId self) {
         boolean isChanged = false;
         for (HeldInstance mine : announced()) {
@@ -153,7 +163,10 @@ public final class HeldInstanceClaims {
         return isChanged;
     }
 
-    /** Removes withdrawals that are old enough to have reached every connected node. */
+    /**
+     * Removes the tombstones of withdrawn instances once they are old enough to have reached every
+     * connected node.
+     */
     public boolean expire(long nowNanos) {
         List<Instance.Key> old =
                 withdrawnNanos.entrySet().stream()

@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The catalog of a list of members. Immutable.
+ * A {@link Catalog} that is built from the metadata of the cluster's members. Immutable.
  *
  * <p>The event loop builds the next catalog after each change, so that readers need no lock. To
  * keep that cheap, {@link #next} touches only the services of the members that have changed.
@@ -42,20 +42,25 @@ public final class MemberCatalog implements Catalog {
     public static final MemberCatalog EMPTY =
             new MemberCatalog(0, Map.of(), HeldCatalog.EMPTY, Map.of(), Map.of(), Map.of());
 
-    /** The time after which the instances of a holder that has ended become a last resort. */
+    /**
+     * The grace period for instances that a node announced on behalf of other processes. This long
+     * after the node has died, left or restarted, they are marked as suspect, so that callers
+     * prefer other instances.
+     */
     public static final Duration ORPHAN_TIME = Duration.ofMinutes(2);
 
     /**
-     * The maximum number of dead instances, and that of orphans. At the limit, further ones are not
-     * kept.
+     * The maximum number of instances of dead nodes that the catalog keeps. The same limit applies
+     * separately to {@linkplain CatalogEntry#isOrphan orphans}. Further instances are dropped.
      */
     static final int MAX_KEPT = 16_384;
 
     /**
-     * Represents one death, departure or restart of a node that held instances for other processes.
+     * Represents one death, departure or restart of a node that announced instances on behalf of
+     * other processes.
      */
     public static final class HolderEnd {
-        /** The last known state of the node that held the instances. */
+        /** The last known state of the node before it went away. */
         final Member holder;
 
         HolderEnd(Member holder) {
@@ -74,8 +79,8 @@ public final class MemberCatalog implements Catalog {
     private final HeldCatalog held;
 
     /**
-     * The live instances of each service: first those that members run themselves, then those held
-     * for other processes.
+     * Maps each lower-case service name to its live instances: first those that members run
+     * themselves, then those that they announce for other processes.
      */
     private final Map<String, List<CatalogEntry>> live;
 
@@ -164,7 +169,7 @@ public final class MemberCatalog implements Catalog {
     /**
      * Returns the catalog after a change of the members, or {@code this} if no entry has changed.
      *
-     * @param before the members of this catalog
+     * @param before the members from which this catalog was built
      */
     public MemberCatalog next(List<Member> before, List<Member> after) {
         Map<NodeId, Member> old = new HashMap<>();
@@ -249,7 +254,8 @@ public final class MemberCatalog implements Catalog {
     }
 
     /**
-     * Returns the instances of this site that an earlier catalog had neither as live nor as dead.
+     * Returns the local site's live instances that are new since {@code earlier}, meaning that it
+     * listed no live or dead instance of their service at the same address.
      */
     List<Instance> arrivalsSince(MemberCatalog earlier) {
         List<Instance> arrivals = new ArrayList<>();
@@ -272,7 +278,8 @@ public final class MemberCatalog implements Catalog {
     }
 
     /**
-     * Returns the catalog with other results of port checks, or {@code this} if they are the same.
+     * Returns a copy of this catalog with the given port check results, or {@code this} if they are
+     * unchanged.
      */
     MemberCatalog withPortChecks(Map<Instance, PortStatus> next) {
         return next.equals(portChecks)
@@ -281,8 +288,8 @@ public final class MemberCatalog implements Catalog {
     }
 
     /**
-     * Returns a catalog from which the given entries are removed if they are dead or orphaned.
-     * Entries that a live node still announces are kept.
+     * Returns a catalog without the given entries, except for those that a live node still
+     * announces.
      */
     MemberCatalog without(Set<CatalogEntry> ended) {
         if (ended.isEmpty()) {
@@ -301,8 +308,9 @@ public final class MemberCatalog implements Catalog {
     }
 
     /**
-     * Returns the holders that have died, left or restarted since an earlier catalog. Pass each to
-     * {@link #afterOrphanTime} after {@link #ORPHAN_TIME}.
+     * Returns the deaths, departures and restarts since {@code earlier} of nodes that announced
+     * instances for other processes. Pass each to {@link #afterOrphanTime} after {@link
+     * #ORPHAN_TIME}.
      */
     List<HolderEnd> holderEndsSince(MemberCatalog earlier) {
         if (held == earlier.held) {
@@ -312,13 +320,19 @@ public final class MemberCatalog implements Catalog {
         return held.ends().stream().filter(end -> !known.contains(end)).toList();
     }
 
-    /** Returns the catalog in which the orphans of one holder are a last resort. */
+    /**
+     * Returns a catalog in which the instances that a departed node announced for other processes
+     * are marked as suspect. Called {@link #ORPHAN_TIME} after the node went away.
+     */
     MemberCatalog afterOrphanTime(HolderEnd end, List<Member> members) {
         return with(
                 own, held.afterOrphanTime(end).withoutReplacedOrphans(List.of(), members), dead);
     }
 
-    /** Returns the held instances of this site that another catalog does not have. */
+    /**
+     * Returns the local site's {@linkplain HeldInstance instances announced on behalf of other
+     * processes} that this catalog lists and {@code other} does not.
+     */
     public List<CatalogEntry> heldMissingIn(MemberCatalog other) {
         return held == other.held ? List.of() : held.missingIn(other.held);
     }
@@ -366,8 +380,9 @@ public final class MemberCatalog implements Catalog {
     }
 
     /**
-     * Merges the members' own instances of a service with the held ones, skipping held instances
-     * that duplicate an id or an address.
+     * Returns the instances that members run themselves, followed by those that they announce for
+     * other processes. An instance of the second group is skipped if one of the first has the same
+     * id or address.
      */
     private static List<CatalogEntry> ownFirst(List<CatalogEntry> own, List<CatalogEntry> held) {
         Set<String> ids = new HashSet<>();
@@ -408,7 +423,10 @@ public final class MemberCatalog implements Catalog {
         return false;
     }
 
-    /** Returns whether the node of a member, or one of its own instances, has this address. */
+    /**
+     * Returns whether the member uses the host and port of {@code other}, either for gossip or for
+     * an instance that it runs.
+     */
     static boolean uses(Member member, Instance other) {
         Address gossip = member.id().address();
         return gossip.port() == other.port() && gossip.host().equalsIgnoreCase(other.host())
@@ -416,9 +434,9 @@ public final class MemberCatalog implements Catalog {
     }
 
     /**
-     * Returns whether a member holds an instance at this address. A bridge's lease for the same
-     * application does not count, because an application can be both a member and a client of a
-     * bridge.
+     * Returns whether the member announces another process at the host and port of {@code other}.
+     * An instance of the same service does not count, because it may be the same application,
+     * registered both through gossip and through a Eureka bridge.
      */
     private static boolean holdsAddressOf(Member member, Instance other) {
         return member.held().stream()
@@ -451,7 +469,10 @@ public final class MemberCatalog implements Catalog {
         return "Catalog " + version + " " + services;
     }
 
-    /** Changes to the lists of some services. The other services keep their list objects. */
+    /**
+     * A copy-on-write editor for a map from service names to instances. Services that are not
+     * edited keep their list objects.
+     */
     private static final class Edit {
         private static final Comparator<CatalogEntry> BY_NODE =
                 Comparator.comparing(CatalogEntry::node);
@@ -482,7 +503,7 @@ public final class MemberCatalog implements Catalog {
             }
         }
 
-        /** Returns the new map, or the old object if it is equal. */
+        /** Returns the edited map, or the original map object if the edits have changed nothing. */
         Map<String, List<CatalogEntry>> result() {
             copies.entrySet().removeIf(it -> it.getValue().equals(find(before, it.getKey())));
             if (copies.isEmpty()) {

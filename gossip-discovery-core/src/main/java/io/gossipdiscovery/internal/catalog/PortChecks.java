@@ -36,7 +36,7 @@ public final class PortChecks {
      */
     public static final Duration TIMEOUT = Duration.ofMillis(1500);
 
-    /** The maximum number of checks at the same time. Further ones wait. */
+    /** The maximum number of concurrent port checks. Further checks wait until one has finished. */
     public static final int MAX_RUNNING = 16;
 
     /** The time between two checks of one port. */
@@ -81,7 +81,7 @@ public final class PortChecks {
         }
     }
 
-    /** What the checks of one host and port have shown. Several instances may share it. */
+    /** The check results for one host and port, which several instances may share. */
     private static final class Port {
         final List<CatalogEntry> entries = new ArrayList<>();
         long dueNanos;
@@ -160,7 +160,10 @@ public final class PortChecks {
         return due.stream().map(it -> new Check(it, nowNanos)).toList();
     }
 
-    /** Records the result of a check, and returns whether it provided new information. */
+    /**
+     * Records the result of a check, and returns whether it may have changed the status of an
+     * instance.
+     */
     boolean end(Check check, Result result, long nowNanos) {
         Port port = check.port;
         running--;
@@ -186,8 +189,9 @@ public final class PortChecks {
 
     /**
      * Discards failed checks that are probably caused by this node's own network. Timeouts are
-     * discarded if more of a site is unreachable than reachable. Refused connections come from a
-     * running machine, so they are discarded only if nothing in that site is reachable.
+     * discarded if several ports of a site time out and they outnumber its reachable ports and
+     * peers. Refused connections come from a running machine, so they are discarded only if nothing
+     * in that site is reachable.
      */
     private void excuseIfManyFail() {
         Map<Optional<String>, List<Port>> sites =
@@ -205,8 +209,9 @@ public final class PortChecks {
     }
 
     /**
-     * Returns whether further refused connections could still show that a firewall is blocking this
-     * node.
+     * Returns whether a refused connection to this port might be caused by a firewall around this
+     * node. That is possible if no peer in the port's site replies and at least {@link
+     * #MANY_REFUSALS} ports are being checked there.
      */
     private boolean mayBeFirewall(Port port) {
         return (port.site().isPresent() || peers == 0)
@@ -226,15 +231,19 @@ public final class PortChecks {
         return all.stream().filter(it -> it.last == last).count();
     }
 
-    /** Returns what the checks say about the instances now. Leaves out those without a verdict. */
+    /**
+     * Returns the current port status of each checked instance. Instances whose checks are
+     * inconclusive are omitted.
+     */
     Map<Instance, PortStatus> verdicts() {
         Map<Instance, PortStatus> verdicts = new HashMap<>();
         for (Port port : ports.values()) {
             if (port.hasRefused || port.silences > 0) {
                 port.entries.forEach(it -> verdicts.put(it.instance(), PortStatus.UNREACHABLE));
             } else if (port.last == Result.ACCEPTED && !port.isDiscredited) {
-                // An open port does not override an expired lease. If only discovery had failed,
-                // the bridge would have entered self-preservation instead of expiring it.
+                // Do not report an instance as answering if its Eureka lease has expired, even
+                // though its port is open. In a network failure, the bridge would have entered
+                // self-preservation and kept the lease.
                 port.entries.stream()
                         .filter(it -> !hasExpired(it))
                         .forEach(it -> verdicts.put(it.instance(), PortStatus.ANSWERING));
@@ -248,8 +257,9 @@ public final class PortChecks {
     }
 
     /**
-     * Assumes that a new instance replaces one that is being checked. A proxy keeps the ports of
-     * dead instances open, so they would otherwise accumulate and outnumber the live ones.
+     * Assumes that a newly registered instance replaces one checked instance of the same service,
+     * and stops reporting that one as answering. A proxy can keep the ports of dead instances open,
+     * so they would otherwise accumulate and outnumber the live ones.
      */
     void replacedBy(Instance successor) {
         ports.values().stream()
@@ -265,7 +275,10 @@ public final class PortChecks {
                 .ifPresent(it -> it.isDiscredited = true);
     }
 
-    /** Returns the instances that have ended. */
+    /**
+     * Returns the instances that are considered stopped, because their port has refused a
+     * connection, or keeps timing out while this node reaches others.
+     */
     Set<CatalogEntry> ended(long nowNanos) {
         boolean reachesOthers = reachesOthers();
         Set<CatalogEntry> ended = new HashSet<>();

@@ -22,19 +22,25 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The other sites, and the instances that link nodes have imported from them. All maps have names
- * in lower case as their keys, and no empty lists. Immutable.
+ * The part of the catalog that describes other sites (linked clusters) and the instances imported
+ * from them. All maps have names in lower case as their keys, and no empty lists. Immutable.
  */
 final class SiteCatalog {
-    /** The imports by a name such as {@code orders--west}, sorted by id. */
+    /**
+     * Maps a service name with a site suffix, such as {@code orders--west}, to the service's
+     * instances in that site, sorted by id.
+     */
     final Map<String, List<CatalogEntry>> byQualifiedName = new HashMap<>();
 
-    /** The imports from all sites by a name such as {@code orders}, in the order of failover. */
+    /**
+     * Maps a plain service name, such as {@code orders}, to the service's instances in all other
+     * sites, in failover order.
+     */
     final Map<String, List<CatalogEntry>> byService = new HashMap<>();
 
     /**
-     * The imported instances that each service may fail over to, which are a subset of {@link
-     * #byService}.
+     * Maps a service name to the instances in other sites to which its calls may fail over. This is
+     * a subset of {@link #byService}.
      */
     final Map<String, List<CatalogEntry>> failover = new HashMap<>();
 
@@ -42,8 +48,9 @@ final class SiteCatalog {
     private final Optional<String> home;
 
     /**
-     * The last known name of this site. It is kept after the link nodes are gone, because this
-     * site's ingress calls service names that end in it.
+     * The last known name of the local site, such as {@code east}. It is kept after all links to
+     * other sites are gone, so that the local ingress proxy can still resolve names such as {@code
+     * orders--east}.
      */
     private final Optional<String> lastHome;
 
@@ -51,8 +58,10 @@ final class SiteCatalog {
      * Creates a catalog that reuses the unchanged lists of {@code earlier}, so that readers can
      * detect changes by identity.
      *
-     * @param imports sorted by key. Those of a site to which there is no link are left out
-     * @param seed differs between nodes, so that they do not all call the same imports
+     * @param imports the instances of other sites, sorted by key. Those of a site to which there is
+     *     no link are left out
+     * @param seed the random seed for shuffling each site's instances. It differs between nodes, so
+     *     that they do not all call the same ones
      */
     SiteCatalog(
             List<Site.Link> links,
@@ -104,7 +113,10 @@ final class SiteCatalog {
                 .report();
     }
 
-    /** Adds the imports of one site to the maps, and returns the site with their names. */
+    /**
+     * Adds the instances of another site to the lookup maps, and returns a copy of the site that
+     * lists the names of their services.
+     */
     private Site addImports(Site site, List<CatalogEntry> imports, long seed) {
         boolean isLinked = site.state() == SiteLink.State.LINKED;
         List<CatalogEntry> entries = imports.stream().map(it -> withStatus(it, isLinked)).toList();
@@ -134,8 +146,8 @@ final class SiteCatalog {
     }
 
     /**
-     * Sets the status of an imported instance. An orphan is suspect even if the site is linked,
-     * because a link node would announce it if it were still running.
+     * Returns the entry of another site's instance with its status set. It is ALIVE if the site is
+     * linked and a local node still announces the instance, and SUSPECT otherwise.
      */
     private static CatalogEntry withStatus(CatalogEntry entry, boolean isLinked) {
         MemberStatus status =
@@ -178,8 +190,8 @@ final class SiteCatalog {
     }
 
     /**
-     * Returns {@code orders} for a name that ends in this site, such as {@code orders--east}, and
-     * null for other names.
+     * Strips the local site's suffix from a service name: in the site {@code east}, {@code
+     * orders--east} becomes {@code orders}. Returns null if the name does not have that suffix.
      */
     @Nullable String localName(String name) {
         if (lastHome.isEmpty()) {

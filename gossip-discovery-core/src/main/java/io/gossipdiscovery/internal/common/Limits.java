@@ -30,25 +30,38 @@ public final class Limits {
     /** Maximum number of service instances that one node can register. */
     public static final int INSTANCES = 256;
 
-    /** Maximum size of a node's labels, own instances and links together, in bytes. */
+    /**
+     * Maximum combined size, in bytes, of a node's labels, the instances that it runs itself, and
+     * its links to other sites.
+     */
     public static final int OWN_BYTES = 64 * 1024;
 
-    /** Maximum number of instances that one node can hold for others, and of its withdrawals. */
+    /**
+     * Maximum number of instances that one node can announce on behalf of other processes. The same
+     * limit applies separately to the tombstones of instances that it has withdrawn.
+     */
     public static final int HELD_INSTANCES = 2560;
 
     /** Maximum number of other sites to which one node has links. */
     public static final int LINKS = 64;
 
-    /** The total size of held instances, in bytes, at which a node refuses to hold more. */
+    /**
+     * Maximum total size, in bytes, of the instances that a node announces on behalf of other
+     * processes. A new instance that would exceed it is rejected.
+     */
     public static final int FULL_HELD_BYTES = HELD_INSTANCES * 790;
 
     /**
-     * Maximum size of a node's held instances and withdrawals together, in bytes. The margin lets a
-     * node that is full still update and withdraw instances.
+     * Hard limit, in bytes, for the instances that a node announces on behalf of other processes,
+     * including tombstones. It is slightly above {@link #FULL_HELD_BYTES}, so that a node at that
+     * limit can still update and withdraw instances.
      */
     public static final int HELD_BYTES = FULL_HELD_BYTES + 6 * 1024;
 
-    /** Maximum number of problems in the metadata of a node, including kinds of later releases. */
+    /**
+     * Maximum number of problem reports in a node's metadata. It leaves room for kinds of problem
+     * that later releases may add.
+     */
     public static final int PROBLEMS = 16;
 
     /**
@@ -106,7 +119,8 @@ public final class Limits {
                 throw new IllegalArgumentException(what + " contains a control character");
             }
         }
-        // UTF-8 cannot encode half of a surrogate pair, so other nodes would receive another text.
+        // Reject unpaired surrogates. UTF-8 cannot encode them, so other nodes would receive a
+        // different string.
         if (!text.equals(new String(utf8, StandardCharsets.UTF_8))) {
             throw new IllegalArgumentException(what + " is not valid Unicode");
         }

@@ -26,8 +26,8 @@ public final class EncryptionKey {
     public static final EncryptionKey PLAIN = new EncryptionKey(0, new byte[1], null);
 
     /**
-     * The hint that error messages give for creating a key. They never contain an actual key,
-     * because logs are stored and shared.
+     * The hint that error messages give for creating a key. Error messages never contain an actual
+     * key, because logs are stored and shared.
      */
     public static final String HOW_TO_CREATE =
             "This command creates a key: openssl rand -base64 32";
@@ -93,7 +93,8 @@ public final class EncryptionKey {
     }
 
     /**
-     * Returns the text of the read-only key that belongs to a key. It does not reveal that key.
+     * Derives the read-only key from a cluster key, and returns it in the form used in the
+     * configuration. The cluster key cannot be recovered from it.
      *
      * @throws IllegalArgumentException if the text is not a valid key, or is {@code plain}
      */
@@ -139,12 +140,18 @@ public final class EncryptionKey {
         return mark;
     }
 
-    /** Returns whether nodes accept this key only for the queries of a reader. */
+    /**
+     * Returns whether this is a read-only key, which lets a client query nodes but not join the
+     * cluster.
+     */
     public boolean isReadOnly() {
         return this != PLAIN && readOnly == null;
     }
 
-    /** Returns the read-only key that belongs to this one, or this key if it has none. */
+    /**
+     * Returns the read-only key derived from this key, or this key itself if it is already
+     * read-only or is {@link #PLAIN}.
+     */
     EncryptionKey readOnly() {
         return readOnly == null ? this : readOnly;
     }

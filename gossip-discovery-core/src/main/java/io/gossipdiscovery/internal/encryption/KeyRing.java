@@ -56,7 +56,9 @@ public record KeyRing(List<EncryptionKey> keys) {
         return sum & 0xff;
     }
 
-    /** Returns the same keys, with one of them in front. */
+    /**
+     * Returns a key ring that encrypts with the given key and still accepts all keys of this ring.
+     */
     public KeyRing startingWith(EncryptionKey first) {
         return new KeyRing(Stream.concat(Stream.of(first), keys.stream()).distinct().toList());
     }

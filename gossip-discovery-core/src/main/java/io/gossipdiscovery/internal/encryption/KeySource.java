@@ -70,7 +70,8 @@ public final class KeySource {
     }
 
     /**
-     * Returns the text of the read-only key for each key.
+     * Returns the read-only key derived from each configured key, in the form used in the
+     * configuration.
      *
      * @throws IllegalArgumentException as {@link #readForClient}
      */
@@ -101,8 +102,8 @@ public final class KeySource {
     }
 
     /**
-     * Warns if the node is not protected, and reloads the cipher's keys when the key file changes.
-     * An invalid file is logged and ignored.
+     * Warns if the node accepts unencrypted packets from other machines, and reloads the cipher's
+     * keys when the key file changes. An invalid file is logged and ignored.
      */
     public void watch(ScheduledExecutorService executor, PacketCipher cipher) {
         if (isUnprotected(cipher.keys())) {
@@ -127,7 +128,8 @@ public final class KeySource {
             }
             problem = "";
         } catch (OutOfMemoryError e) {
-            // An uncaught error would cancel the periodic task permanently.
+            // Swallow the error, which would otherwise cancel the periodic task, and reload the
+            // keys on the next run.
             latest = List.of();
         } catch (IllegalArgumentException e) {
             String message = String.valueOf(e.getMessage());

@@ -26,13 +26,15 @@ final class Nonces {
 
     /**
      * If the wall clock and the monotonic clock drift apart by more than this between two packets,
-     * new sessions start.
+     * the process may have been restored from a snapshot. New session ids are then generated to
+     * avoid reusing a nonce.
      */
     private static final long MAX_DRIFT_MILLIS = 100;
 
     /**
-     * If a node has sent no UDP packet for this long, new sessions start. A node that has peers
-     * sends one in each probe interval. Read-only clients use only TCP, and keep their session.
+     * If a node has sent no UDP packet for this long, it may have been restored from a snapshot, so
+     * new session ids are generated. A node that has peers sends one in each probe interval.
+     * Read-only clients use only TCP, and keep their session.
      */
     private static final long MAX_SILENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
 

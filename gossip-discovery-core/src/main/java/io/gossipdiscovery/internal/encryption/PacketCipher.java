@@ -38,9 +38,9 @@ import javax.crypto.spec.GCMParameterSpec;
  * <p>This format is the same in all wire versions. The versions are part of the ciphertext, so
  * nobody without the key can change them.
  *
- * <p>The session selects the {@linkplain SessionKeys key}. Its second half and the counter are the
- * {@linkplain Nonces nonce}. A session is remembered only after one of its packets has been
- * authenticated, so forged ids displace nothing.
+ * <p>The {@linkplain SessionKeys AES key} is derived from the session id. The second half of that
+ * id and the counter are the {@linkplain Nonces nonce}. A session is remembered only after one of
+ * its packets has been authenticated, so forged ids cannot evict real sessions.
  *
  * <p>A restart clears the record of received packets, but the protocol rejects packets addressed to
  * the previous process. Not thread-safe, except where noted.
@@ -71,10 +71,13 @@ public final class PacketCipher {
     private final SessionKeys sessionKeys = new SessionKeys();
     private final Map<TransportKind, SessionKey> ownSessions = new EnumMap<>(TransportKind.class);
 
-    /** The sessions of other nodes by their ids. */
+    /** The decryption key and replay window of each sender's session, by session id. */
     private final Map<UUID, Session> sessions;
 
-    /** For each peer, the key id and the checksum of the other keys from its latest packet. */
+    /**
+     * Maps each peer to the two header bytes of its latest packet that identify its list of keys.
+     * {@link #hasSameKeys} compares them with this node's keys.
+     */
     private final Map<Address, Integer> peerKeys;
 
     private final Cipher encryption = cipher();
@@ -83,7 +86,8 @@ public final class PacketCipher {
     private volatile KeyRing keys;
 
     /**
-     * The latest key of another node's session, and the numbers of the packets that have arrived.
+     * The state for receiving one sender's session: the cached AES key, and the packet numbers
+     * already received, for detecting replays.
      */
     private record Session(SessionKey key, ReplayWindow arrived) {}
 
@@ -97,7 +101,7 @@ public final class PacketCipher {
     }
 
     /**
-     * Creates a cipher with other clocks, for a simulation.
+     * Creates a cipher with the given clocks, for a simulation.
      *
      * @param nanoClock a monotonic clock
      */
@@ -257,7 +261,7 @@ public final class PacketCipher {
                     decryption.doFinal(encrypted, HEADER_BYTES, length, plain, PacketPrefix.BYTES);
                     return sessionKey;
                 } catch (GeneralSecurityException e) {
-                    reason = DropReason.CORRUPT; // another key with this mark may still work
+                    reason = DropReason.CORRUPT; // another key with the same id may still work
                 }
             }
         }

@@ -15,8 +15,9 @@ import java.util.function.Function;
  * Answers the queries that are encrypted with a {@linkplain EncryptionKey#readOnly read-only key}.
  * A node uses these keys nowhere else. Not thread-safe.
  *
- * <p>It has a cipher of its own. Session ids are visible on the network, so with a shared cipher a
- * reader could use up the packet numbers of a member, or change what is known about its keys.
+ * <p>This class uses a separate {@link PacketCipher}. Session ids are visible on the network, so
+ * with a shared cipher a read-only client could send packets under a member's session id. The
+ * member's real packets would then be rejected as replays, or its keys misreported.
  */
 public final class ReadOnlyQueries {
     /**
@@ -26,8 +27,9 @@ public final class ReadOnlyQueries {
     private static final int MAX_READERS = 4096;
 
     /**
-     * Limit for all answers together. Beyond it, queries get no answer, so that readers cannot keep
-     * the event loop from replying to probes.
+     * The rate limit for the answers to all read-only clients together, in bytes per second. Beyond
+     * it, queries get no answer, so that readers cannot keep the event loop from replying to
+     * probes.
      */
     private static final long BYTES_PER_SECOND = 4 << 20;
 
@@ -48,11 +50,16 @@ public final class ReadOnlyQueries {
      */
     private @Nullable PacketCipher readers;
 
-    /** The time at which the rate limit will have caught up with the answers sent so far. */
+    /**
+     * The time at which all answers so far would have been sent at exactly {@link
+     * #BYTES_PER_SECOND}. Queries are rejected while this lies {@link #BURST_NANOS} or more in the
+     * future.
+     */
     private long paidNanos;
 
     /**
-     * Accepts the read-only key of each key that the node has at the time of a query.
+     * Creates a handler that accepts the read-only keys derived from the node's current cluster
+     * keys.
      *
      * @param members the cipher for packets between nodes. Only its keys are used
      */
@@ -102,7 +109,7 @@ public final class ReadOnlyQueries {
             if (e.reason() == DropReason.REPEATED) {
                 throw e;
             }
-            return null; // another key may have the same mark
+            return null; // another key may have the same id
         }
     }
 

@@ -34,8 +34,8 @@ final class SessionKeys {
     }
 
     /**
-     * Returns the cached key if it still applies, and otherwise derives one at the cost of one
-     * HMAC.
+     * Returns {@code cached} if it belongs to the given cluster key and session, and otherwise
+     * derives the session's key.
      */
     SessionKey get(EncryptionKey parent, UUID session, @Nullable SessionKey cached)
             throws GeneralSecurityException {
@@ -49,7 +49,7 @@ final class SessionKeys {
                         .putLong(session.getMostSignificantBits())
                         .putLong(session.getLeastSignificantBits())
                         .array());
-        hmac.update((byte) 1); // the number of the only block of output
+        hmac.update((byte) 1); // HKDF's block counter; one block is enough
         return new SessionKey(parent, session, new SecretKeySpec(hmac.doFinal(), "AES"));
     }
 }

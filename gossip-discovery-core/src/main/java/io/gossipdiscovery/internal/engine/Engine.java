@@ -28,7 +28,7 @@ public final class Engine {
     private final Swim swim;
     private final ProtocolDriver driver;
 
-    /** Work for the protocol. Runs on the event loop. */
+    /** An operation on the {@link Swim} state machine, which runs on the event loop. */
     @FunctionalInterface
     public interface Command {
         void run(Swim swim, long nowNanos);
@@ -67,10 +67,12 @@ public final class Engine {
     }
 
     /**
-     * Starts in place of an engine that has failed. The listeners see this as joining again.
+     * Starts this engine as the replacement for one that has failed. Listeners are notified as if
+     * the node were rejoining the cluster.
      *
      * @param known the members that the failed engine knew, itself first
-     * @param hasLostEvents whether it had accepted events that may not have arrived
+     * @param hasLostEvents whether the failed engine had published events that some members may not
+     *     have received
      */
     public void startAfter(List<Member> known, boolean hasLostEvents) {
         driver.command(now -> notifyListeners(listener -> reset(listener, known)));

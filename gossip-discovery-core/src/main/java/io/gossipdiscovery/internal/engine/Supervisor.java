@@ -13,11 +13,14 @@ import java.util.concurrent.locks.LockSupport;
  * Replaces the {@link Engine} of a node after a fatal error, and notices if it makes no progress.
  * Thread-safe.
  *
- * <p>The usual fatal error is an {@link OutOfMemoryError} that the application survives. No thread
- * can be started then, so the supervisor has one from the beginning.
+ * <p>The usual fatal error is an {@link OutOfMemoryError} that the application survives. Starting a
+ * thread may be impossible at that point, so the supervisor starts its thread in advance.
  */
 public final class Supervisor {
-    /** Time between two checks for progress. A fatal error is noticed at once. */
+    /**
+     * Time between two checks of whether the event loop is stuck. A fatal error wakes the
+     * supervisor immediately, regardless of this interval.
+     */
     private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /**
@@ -45,7 +48,9 @@ public final class Supervisor {
          */
         Engine replace(Engine failed);
 
-        /** Passes the node's state to the new engine, once that accepts commands. */
+        /**
+         * Passes the node's state to the new engine. Called once the new engine accepts commands.
+         */
         void replaced();
     }
 
@@ -82,7 +87,10 @@ public final class Supervisor {
         return engine.command(command);
     }
 
-    /** Replaces an engine that works, because the node needs another address. Returns at once. */
+    /**
+     * Restarts the engine although it has not failed, so that the node can advertise a different
+     * address. The restart is asynchronous.
+     */
     public void renew() {
         engine.eventLoop().failedFatally(new Renewal());
     }
@@ -92,7 +100,10 @@ public final class Supervisor {
         private static final long serialVersionUID = 1;
     }
 
-    /** Returns why the engine does not work now, or empty if it makes progress. */
+    /**
+     * Returns a description of the failure if the engine has crashed or is stuck, or empty if it is
+     * working.
+     */
     public Optional<String> failure() {
         Throwable error = engine.eventLoop().fatalError();
         if (error != null && !(error instanceof Renewal)) {
@@ -115,7 +126,7 @@ public final class Supervisor {
                 } else {
                     restart();
                 }
-            } catch (Throwable e) { // memory may still be short
+            } catch (Throwable e) { // includes a further OutOfMemoryError
                 logFailedRestart(e);
             }
         }
@@ -175,7 +186,10 @@ public final class Supervisor {
         hasLoggedFailedRestart = false;
     }
 
-    /** Waits before a restart. Returns false if this supervisor is closed. Needs no memory. */
+    /**
+     * Waits before a restart. Returns false if this supervisor is closed. It allocates nothing, so
+     * it works while the heap is exhausted.
+     */
     private boolean pause() {
         long endNanos = System.nanoTime() + RESTART_MILLIS * 1_000_000;
         while (!isClosed && endNanos - System.nanoTime() > 0) {

@@ -29,13 +29,14 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Remembers the instances that ended in the last hour, also after their members are forgotten or
- * replaced. Guarded by the lock of {@link History}.
+ * Remembers the service instances that stopped, crashed or were deregistered in the last hour, even
+ * after their nodes have been removed from the member list. Guarded by the lock of {@link History}.
  */
 final class EndedInstances {
     /**
-     * Maximum number of instances. At the limit, the service with the most instances loses its
-     * oldest. So a large rollout does not remove the last trace of another service.
+     * Maximum number of stopped instances to remember. At the limit, the oldest record of the
+     * service with the most records is dropped, so that a large rollout cannot evict the records of
+     * other services.
      */
     static final int MAX_INSTANCES = Message.Ended.MAX_INSTANCES;
 
@@ -45,7 +46,7 @@ final class EndedInstances {
      */
     private static final Duration ONE_STOP = Duration.ofMinutes(1);
 
-    /** The live members, each as it was when it last had metadata. */
+    /** Maps the address of each live member to its latest snapshot that included metadata. */
     private final Map<Address, Member> running = new HashMap<>();
 
     /**
@@ -56,19 +57,26 @@ final class EndedInstances {
     /** The members that this node has not heard from since it began to rejoin the cluster. */
     private final Set<Address> unconfirmed = new HashSet<>();
 
-    /** The ended instances, in the order in which this node learned of them. */
+    /**
+     * The instances that have stopped or were deregistered, in the order in which this node noticed
+     * it.
+     */
     private final List<EndedInstance> ended = new ArrayList<>();
 
     /** The number of entries in {@link #ended}, by {@link Instance.Key#service}. */
     private final Map<String, Integer> counts = new HashMap<>();
 
-    /** Returns the instances that ended in the last hour and do not run again, oldest first. */
+    /**
+     * Returns the instances that stopped or were deregistered in the last hour and have not come
+     * back, oldest first.
+     */
     List<EndedInstance> list(Instant now) {
         expire(now);
         if (ended.isEmpty()) {
             return List.of();
         }
-        // A new process may register the instance before the old one is declared dead.
+        // Filter out instances that are running, because a new process may have registered the same
+        // instance before the old process was declared dead.
         Set<Identity> live = new HashSet<>();
         running.values().forEach(member -> live.addAll(identities(member)));
         return ended.stream()
@@ -77,7 +85,10 @@ final class EndedInstances {
                 .toList();
     }
 
-    /** Records the instances that have ended with this change of a member. */
+    /**
+     * Records the instances that are gone because the member has died, left, restarted or
+     * deregistered them.
+     */
     void changed(@Nullable Member before, Member after, Status status, Instant now) {
         Address address = after.id().address();
         unconfirmed.remove(address);
@@ -104,7 +115,10 @@ final class EndedInstances {
         forget(address);
     }
 
-    /** Records that held instances have left the catalog, and that others have come. */
+    /**
+     * Tracks the instances that nodes announce on behalf of other processes. Those in {@code gone}
+     * are recorded as stopped, and the records of those in {@code added} are removed.
+     */
     void heldChanged(List<CatalogEntry> gone, List<CatalogEntry> added, Instant now) {
         remove(identities(added.stream().map(CatalogEntry::instance).toList()));
         for (CatalogEntry it : gone.subList(0, Math.min(gone.size(), MAX_INSTANCES))) {
@@ -123,7 +137,8 @@ final class EndedInstances {
         if (last != null && last.metadata().equals(after.metadata())) {
             return;
         }
-        // The record of an earlier process is removed only once the new instance is UP.
+        // Forget that an instance stopped if it is registered again. After a restart of its
+        // process, wait until the instance is UP.
         Set<Identity> all = identities(after);
         Set<Identity> up =
                 identities(after.instances().stream().filter(EndedInstances::isUp).toList());
@@ -180,7 +195,10 @@ final class EndedInstances {
         end(node, described.instances(), Cause.LEFT, now, null);
     }
 
-    /** Ends the instances of the members that this node has not found again after a long pause. */
+    /**
+     * Handles this node rejoining the cluster after a long pause. When the rejoin completes, the
+     * instances of members that have not reappeared are recorded as stopped.
+     */
     void rejoinChanged(boolean isRejoining, Instant now) {
         if (isRejoining) {
             unconfirmed.addAll(running.keySet());
@@ -222,8 +240,9 @@ final class EndedInstances {
     }
 
     /**
-     * Returns whether an instance stopped without ever becoming UP after a crash in its service.
-     * Recording that orderly stop would hide the crash.
+     * Returns whether this is a failed attempt to restart a crashed service: the instance shut down
+     * cleanly without ever becoming UP. Such a shutdown is not recorded, because it would hide the
+     * original crash.
      */
     private boolean isFailedRestart(EndedInstance end) {
         return !end.isCrash()

@@ -110,14 +110,18 @@ public final class History implements SwimListener {
         return events.stream().sorted(Comparator.comparing(HistoryEntry::at)).toList();
     }
 
-    /** Returns the instances that ended in the last hour, the oldest first. */
+    /**
+     * Returns the instances that stopped, crashed or were deregistered in the last hour, the oldest
+     * first.
+     */
     public synchronized List<EndedInstance> endedInstances() {
         return ended.list(now());
     }
 
     /**
-     * Records held instances that have left the catalog. They are not members, so no membership
-     * event reports their end.
+     * Records when an instance that a node announced on behalf of another process enters or leaves
+     * the catalog. Such a process is not a member, so no membership event reports that it has
+     * stopped.
      */
     public void catalogChanged(MemberCatalog before, MemberCatalog after) {
         List<CatalogEntry> gone = before.heldMissingIn(after);
@@ -297,7 +301,10 @@ public final class History implements SwimListener {
         add(new HistoryEntry(now(), Kind.PAUSED, null).withStart(now().minusNanos(nanos)));
     }
 
-    /** Records the name of an event, but never its payload. */
+    /**
+     * Adds a received application event to the history. Only its name and publisher are recorded,
+     * never its payload.
+     */
     @Override
     public synchronized void eventReceived(UserEvent event) {
         Instant first = now().minus(PUBLISHED_INTERVAL);

@@ -32,7 +32,10 @@ final class MemberHistory {
     /** Maximum number of history entries per member. The oldest is dropped first. */
     static final int MAX_STEPS = 24;
 
-    /** A rumor states how long ago a member died. Ages above this are cut, to prevent overflow. */
+    /**
+     * Upper bound for the time since a member's death that is accepted from a peer. Larger values
+     * are clamped to prevent overflow.
+     */
     private static final long MAX_AGE_SECONDS = Duration.ofDays(7).toSeconds();
 
     private final History history;
@@ -141,7 +144,8 @@ final class MemberHistory {
      * @param before previous state of the member, or null if it is new or has restarted
      */
     private Status nextStatus(@Nullable Member before, Member after, Instant now) {
-        // If the member started after this node, this node has seen all the member's changes.
+        // If the member started after this node, its status has only just begun. Otherwise, it is
+        // unknown since when a newly found member has had its status.
         boolean sawStart = after.id().generation() >= history.self.generation();
         Instant since = before != null || sawStart ? now : null;
         if (before != null && before.status() == after.status()) {

@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/** Logs each peer once that has no wire version in common with this node. Thread-safe. */
+/**
+ * Logs one warning for each peer that supports none of this node's wire format versions.
+ * Thread-safe.
+ */
 public final class VersionConflicts implements SwimListener {
     /**
      * Maximum number of warnings in a {@link #PERIOD}. Further peers wait for a later period. In a
@@ -23,8 +26,8 @@ public final class VersionConflicts implements SwimListener {
     static final Duration PERIOD = Duration.ofMinutes(10);
 
     /**
-     * How long after a seed's last packet a version conflict is still reported as the reason why it
-     * cannot be joined.
+     * How long after a peer's last incompatible packet {@link #about} still reports the version
+     * conflict.
      */
     private static final Duration CURRENT = Duration.ofMinutes(1);
 

@@ -102,7 +102,8 @@ final class BindAddress {
     }
 
     /**
-     * Corrects a guessed address if the routes to other nodes use another one.
+     * Corrects an automatically chosen advertised address if the operating system routes to the
+     * other nodes from a different local address.
      *
      * @param others the addresses of seeds and peers
      * @param isFinal whether the node has met a peer, so that it keeps its address from now on
@@ -122,7 +123,10 @@ final class BindAddress {
         return true;
     }
 
-    /** Opens the event loop of a new node. Its selector needs file descriptors, as ports do. */
+    /**
+     * Opens the event loop of a new node. If the process has run out of file descriptors, this
+     * throws a {@link StartFailedException} that says so.
+     */
     static EventLoopThread openEventLoop() {
         try {
             return EventLoopThread.open(new Counters());
@@ -147,7 +151,10 @@ final class BindAddress {
         }
     }
 
-    /** Opens the port that this node had before. If that fails, opens one as at the start. */
+    /**
+     * Reopens the port that this node had before an internal restart. If that fails, opens the
+     * first free port of the configured range.
+     */
     Transport bindAgain(Network network, EventLoopThread eventLoop, int port) {
         try {
             return network.bind(eventLoop, address.inet(), port);

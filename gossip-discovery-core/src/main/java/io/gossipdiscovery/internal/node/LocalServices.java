@@ -31,7 +31,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
-/** The service instances of this node, and those that it holds for others. Thread-safe. */
+/**
+ * The service instances that this node announces, both its own and those of other processes.
+ * Thread-safe.
+ */
 public final class LocalServices {
     private final SortedMap<String, String> labels;
     private final Supervisor supervisor;
@@ -44,18 +47,21 @@ public final class LocalServices {
     /** The node's own instances, in the order of their registration. */
     private volatile Map<Instance.Key, Instance> byKey = Map.of();
 
-    /** The state of the node's links, sorted by the name of the other site. */
+    /** The state of this node's links to other sites, sorted by site name. */
     private volatile List<SiteLink> links = List.of();
 
     /**
-     * The addresses that this node advertised before it corrected its automatic choice, and its
-     * current address.
+     * The IP addresses that this node advertised before it switched to {@link #host}. An instance
+     * that is registered with one of them is moved to the current address.
      */
     private final Set<String> formerHosts = new HashSet<>();
 
     private String host;
 
-    /** The latest detail for each kind of problem. It is empty if the problem has ended. */
+    /**
+     * Maps each kind of problem that this node has announced to its description, or to an empty
+     * value once the problem is resolved.
+     */
     private final Map<ProblemKind, Optional<String>> problems = new ConcurrentSkipListMap<>();
 
     /**
@@ -131,7 +137,10 @@ public final class LocalServices {
         update(List.of(), instances());
     }
 
-    /** Marks the instances that are UP as draining. The others must not become callable. */
+    /**
+     * Marks the instances that are UP as DRAINING. Other instances keep their status, because a
+     * draining instance can still receive calls.
+     */
     public synchronized void drain() {
         update(
                 List.of(),
@@ -183,8 +192,8 @@ public final class LocalServices {
                     supervisor.command(
                             (swim, now) -> {
                                 isPublishing.set(false);
-                                // The links are read first, so that a link is never LINKED before
-                                // its imports are announced.
+                                // Read the links before the instances, so that a site is never
+                                // announced as LINKED without the instances imported from it.
                                 List<SiteLink> linksNow = links;
                                 swim.setInstances(now, instances(), held.announced(), linksNow);
                                 problems.forEach(
@@ -197,7 +206,10 @@ public final class LocalServices {
         }
     }
 
-    /** Announces the instances through a new engine. The old one may have lost the last change. */
+    /**
+     * Announces the instances again after an internal restart of the protocol, which starts without
+     * any of them.
+     */
     void publishAgain() {
         isPublishing.set(false);
         publish();
@@ -209,8 +221,8 @@ public final class LocalServices {
      */
     private final class Held implements HeldInstances {
         /**
-         * Expired withdrawals are removed at this interval, so that many removals are batched into
-         * one metadata update.
+         * The expired tombstones of withdrawn instances are removed at this interval, so that many
+         * removals are batched into one metadata update.
          */
         private static final long EXPIRY_SECONDS = 10;
 

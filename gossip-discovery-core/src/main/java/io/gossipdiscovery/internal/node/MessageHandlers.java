@@ -61,7 +61,10 @@ final class MessageHandlers implements SwimListener {
         this.sender = sender;
     }
 
-    /** Returns the queues that get events. Thread-safe and mutable. */
+    /**
+     * Returns the mutable, thread-safe list of the queues to which received application events are
+     * delivered.
+     */
     List<SubscriberQueue> eventQueues() {
         return eventQueues;
     }
@@ -76,7 +79,10 @@ final class MessageHandlers implements SwimListener {
         eventQueues.forEach(queue -> queue.eventsLost(lost));
     }
 
-    /** Registers a handler with a queue of its own, so that it waits for no other handler. */
+    /**
+     * Registers the handler for questions with the given name. Each handler has its own queue, so a
+     * slow handler does not delay the others.
+     */
     Subscription answer(String name, Function<byte[], byte @Nullable []> function) {
         Handler handler =
                 new Handler(function, new CallbackQueue(new SerialExecutor(threads.callbacks())));
@@ -84,7 +90,10 @@ final class MessageHandlers implements SwimListener {
         return () -> handlers.remove(name, handler);
     }
 
-    /** Queues the handler. If its queue is full, the asker lists this node as missing. */
+    /**
+     * Queues a received question for its handler. If the queue is full, the question is dropped,
+     * and the asking node reports this node as not having answered.
+     */
     @Override
     public void questionReceived(NodeId asker, Message.Question question) {
         Handler handler = handlers.get(question.name());
@@ -142,7 +151,10 @@ final class MessageHandlers implements SwimListener {
         end(sequence, question -> question.result.complete(new Answers(question.answers, missing)));
     }
 
-    /** Cancels the future of a question that will never end otherwise. */
+    /**
+     * Cancels the future of a pending question. Used when the protocol has stopped and can no
+     * longer complete it.
+     */
     void cancel(long sequence) {
         end(sequence, question -> question.result.cancel(false));
     }

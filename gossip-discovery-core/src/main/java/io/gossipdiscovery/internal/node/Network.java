@@ -28,7 +28,10 @@ public interface Network {
      */
     Transport bind(EventLoopThread eventLoop, InetAddress ip, int port) throws IOException;
 
-    /** Connects to the port of an instance, which blocks. */
+    /**
+     * Checks whether an instance is running by opening a TCP connection to its port. This method
+     * blocks.
+     */
     default TcpProbe.Result probe(CatalogEntry entry, Duration timeout) {
         Instance it = entry.instance();
         return TcpProbe.ofProgram(it.host(), it.port(), it.secure(), timeout);

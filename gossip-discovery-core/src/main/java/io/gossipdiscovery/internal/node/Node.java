@@ -7,9 +7,9 @@ import io.gossipdiscovery.internal.encryption.KeyWarnings;
 import io.gossipdiscovery.internal.encryption.PacketCipher;
 import io.gossipdiscovery.internal.engine.Engine;
 import io.gossipdiscovery.internal.engine.Supervisor;
-import io.gossipdiscovery.internal.history.DroppedInstances;
+import io.gossipdiscovery.internal.history.ClusterEventLogger;
+import io.gossipdiscovery.internal.history.DroppedInstanceLogger;
 import io.gossipdiscovery.internal.history.History;
-import io.gossipdiscovery.internal.history.HistoryLog;
 import io.gossipdiscovery.internal.metrics.Counters;
 import io.gossipdiscovery.internal.seeds.OwnAddresses;
 import io.gossipdiscovery.internal.seeds.Seeds;
@@ -104,7 +104,10 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
     private final CompletableFuture<Void> leaveSent = new CompletableFuture<>();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
-    /** Whether a failed engine had events that were not confirmed. Used by the supervisor. */
+    /**
+     * Whether the protocol crashed while some published events were still unacknowledged. Accessed
+     * only on the {@link Supervisor} thread.
+     */
     private boolean hasLostEvents;
 
     /**
@@ -129,7 +132,8 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         cipher = new PacketCipher(config.cluster(), keySource.read(), random);
         keyWarnings = new KeyWarnings(log);
         view = new NodeState(self, threads, network);
-        history = new History(self, CLOCK, eventLoop.counters()::bytes, new HistoryLog(log));
+        history =
+                new History(self, CLOCK, eventLoop.counters()::bytes, new ClusterEventLogger(log));
         view.recordWith(history::catalogChanged);
         warnings = new WarningLogger(view, !seeds.answers().isEmpty());
         problems = new ProblemMonitor(view);
@@ -143,7 +147,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         messaging = new NodeMessaging(supervisor, view, threads, messageHandlers, this::isActive);
         this.listeners.addAll(
                 List.of(counters(), view, history, warnings, messageHandlers, waits, this));
-        this.listeners.add(new DroppedInstances(log, CLOCK));
+        this.listeners.add(new DroppedInstanceLogger(log, CLOCK));
         this.listeners.add(peerSearch.versionConflicts());
         this.listeners.addAll(listeners);
     }
@@ -175,7 +179,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
 
     private void seedsFound(List<Address> found) {
         if (bind.reconsider(found, false)) {
-            supervisor.renew(); // the next engine looks the seeds up again
+            supervisor.renew(); // the seeds are resolved again after the restart
             return;
         }
         List<Address> reachable = found.stream().filter(bind::reaches).toList();
@@ -183,8 +187,9 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
     }
 
     /**
-     * Corrects a guessed address as soon as another node makes contact. Waiting for the first peer
-     * is not enough, because that node cannot join if it has no route to the guessed address.
+     * Rechecks an automatically chosen advertised address as soon as another node makes contact.
+     * This cannot wait until that node has joined, because it cannot join while the advertised
+     * address is unreachable for it.
      */
     @Override
     public void askedForId(Address from) {
@@ -203,7 +208,8 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         List<Address> others = new ArrayList<>(peerSearch.addresses());
         List<Address> peers = view.members().stream().skip(1).map(it -> it.id().address()).toList();
         if (peers.stream().anyMatch(others::contains)) {
-            // Once a seed has answered, the routes to the seeds that have not are ignored.
+            // At least one seed is now a peer, so choose the address without regard to remote seeds
+            // that have not answered.
             others.removeIf(it -> !peers.contains(it) && !OwnAddresses.has(it));
         }
         others.addAll(peers);
@@ -421,9 +427,9 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
     }
 
     @Override
-    public void turnEnded(Swim swim) {
+    public void iterationEnded(Swim swim) {
         view.publish(swim);
-        messaging.turnEnded(swim);
+        messaging.iterationEnded(swim);
         if (swim.joinState().hasPeer() && firstPeer.complete(null)) {
             threads.background().execute(this::firstPeerFound);
         }
@@ -439,7 +445,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
     }
 
     @Override
-    public NodeHistorySource memory() {
+    public NodeHistorySource historySource() {
         return new NodeHistorySource(
                 it -> SelfDescription.historyOf(this, it), history::endedInstances);
     }
@@ -454,7 +460,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
-            // the caller continues anyway
+            // the wait is best effort, so continue anyway
         }
     }
 }

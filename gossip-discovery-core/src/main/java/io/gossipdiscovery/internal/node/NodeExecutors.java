@@ -88,7 +88,7 @@ final class NodeExecutors {
         return keyFile;
     }
 
-    /** Returns the executor for the port checks of last-resort instances. */
+    /** Returns the executor that runs the blocking connection attempts of {@link PortChecks}. */
     Executor checks() {
         return checks;
     }

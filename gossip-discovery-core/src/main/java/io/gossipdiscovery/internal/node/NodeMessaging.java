@@ -67,10 +67,13 @@ final class NodeMessaging implements Messaging {
     private final TokenBucket byteLimit =
             new TokenBucket(clock, BYTES_PER_SECOND, 4 * BYTES_PER_SECOND, 4 * BYTES_PER_SECOND);
 
-    /** Memory of accepted events that the event loop has not taken yet, in bytes. */
+    /** The size in bytes of the published events that are still queued for the event loop. */
     private final AtomicLong queuedBytes = new AtomicLong();
 
-    /** Memory of events that members are still fetching, in bytes. Written on the event loop. */
+    /**
+     * The size in bytes of the published events that not all members have acknowledged yet. Written
+     * on the event loop.
+     */
     private volatile long backlogBytes;
 
     NodeMessaging(
@@ -91,7 +94,8 @@ final class NodeMessaging implements Messaging {
 
     @Override
     public synchronized void publish(String name, byte[] payload) {
-        int bytes = Publisher.backlogBytesOf(name, payload); // checks the limits
+        // Throws if the name or size is invalid.
+        int bytes = Publisher.backlogBytesOf(name, payload);
         checkActive();
         if (unconfirmedBytes() + bytes > Publisher.MAX_BACKLOG_BYTES) {
             throw new IllegalStateException(
@@ -174,18 +178,23 @@ final class NodeMessaging implements Messaging {
      * Updates the size of the backlog of unconfirmed events. Called at the end of each event loop
      * iteration.
      */
-    void turnEnded(Swim swim) {
+    void iterationEnded(Swim swim) {
         if (backlogBytes > 0) {
             backlogBytes = swim.eventBacklogBytes();
         }
     }
 
-    /** Returns whether members may still lack events that were accepted. */
+    /**
+     * Returns whether this node has published events that some members have not acknowledged yet.
+     */
     synchronized boolean hasUnconfirmedEvents() {
         return unconfirmedBytes() > 0;
     }
 
-    /** Forgets the events and questions of an engine that has failed and ended. */
+    /**
+     * Resets the count of unacknowledged events and cancels all pending questions. Called when the
+     * protocol restarts after a fatal error.
+     */
     synchronized void reset() {
         queuedBytes.set(0);
         backlogBytes = 0;
@@ -198,8 +207,8 @@ final class NodeMessaging implements Messaging {
     }
 
     private long unconfirmedBytes() {
-        // Read in this order, an event that moves from the queue to the backlog is counted twice
-        // rather than missed.
+        // Read queuedBytes first, so that an event that concurrently moves from the queue to the
+        // backlog is counted twice rather than missed.
         return queuedBytes.get() + backlogBytes;
     }
 

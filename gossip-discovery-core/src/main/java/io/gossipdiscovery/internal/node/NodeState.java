@@ -38,7 +38,7 @@ public final class NodeState implements SwimListener {
     private volatile List<Member> members = List.of();
     private volatile MemberCatalog catalog = MemberCatalog.EMPTY;
 
-    /** Guarded by this object's lock, as is {@link #isTicking}. */
+    /** Builds the catalog. This field and {@link #isTicking} are guarded by this object's lock. */
     private final CatalogKeeper keeper = new CatalogKeeper();
 
     private boolean isTicking;
@@ -63,7 +63,10 @@ public final class NodeState implements SwimListener {
         checks = threads.checks();
     }
 
-    /** Sets the listener that gets the old and the new catalog. It must return at once. */
+    /**
+     * Sets the listener that is called with the old and the new catalog on each update. The
+     * listener must not block.
+     */
     void recordWith(BiConsumer<MemberCatalog, MemberCatalog> recorder) {
         this.recorder = recorder;
     }
@@ -121,13 +124,14 @@ public final class NodeState implements SwimListener {
 
     /** Copies the protocol's member list, if changed, and notifies watchers. Event loop only. */
     void publish(Swim swim) {
-        // Update this flag before the first peer becomes visible to the application.
+        // Clear hasView before publishing the members, so that the application never sees the first
+        // peer together with an outdated value of true.
         hasView = hasView && swim.hasView();
         if (isChanged && !isRejoining) {
             copyMembers(swim);
         }
-        // Update this flag last, so that the catalog is complete when the application sees that
-        // joining has ended.
+        // Update isJoining after publishing the members, so that the catalog is complete when the
+        // application sees that joining has ended.
         isJoining = isJoining && swim.expectsMembers();
         reachedBy = swim.reachedBy();
         hasView = swim.hasView();
@@ -144,7 +148,10 @@ public final class NodeState implements SwimListener {
         changed();
     }
 
-    /** Starts the checks that are due, and goes on doing so until the keeper is idle. */
+    /**
+     * Starts the port checks that are due, and schedules the next run if the {@link CatalogKeeper}
+     * has more work pending.
+     */
     private void advance() {
         keeper.advance(System.nanoTime()).forEach(it -> checks.execute(() -> check(it)));
         copyCatalog();
@@ -227,7 +234,8 @@ public final class NodeState implements SwimListener {
     public void rejoinChanged(boolean isRejoining) {
         this.isRejoining = isRejoining;
         isChanged = true;
-        // A failed engine may have set the flag without starting the notification task.
+        // Reset the flag, because the event loop may have crashed after setting it but before
+        // scheduling the task that notifies the watchers.
         isNotifying.set(false);
     }
 

@@ -66,8 +66,8 @@ final class PeerSearch {
     }
 
     /**
-     * Starts resolving the seeds periodically, for a new engine. Passes the addresses to {@code
-     * found} each time.
+     * Starts resolving the seeds periodically, and passes the addresses to {@code found} each time.
+     * This is called again after each internal restart of the protocol.
      */
     void start(EventLoopThread eventLoop, Consumer<List<Address>> found) {
         if (seeds.isLiteral()) {
@@ -80,7 +80,8 @@ final class PeerSearch {
 
     private void lookUp(Consumer<List<Address>> found) {
         if (nextLookup != null) {
-            // Cancel the lookup that was scheduled for the previous engine.
+            // Cancel any lookup that was scheduled before an internal restart, so that only one
+            // timer runs.
             nextLookup.cancel(false);
         }
         long seconds = view.peers() == 0 ? LOOK_UP_SECONDS_ALONE : LOOK_UP_SECONDS;
@@ -100,7 +101,10 @@ final class PeerSearch {
         return seeds.answers().stream().flatMap(it -> it.addresses().stream()).toList();
     }
 
-    /** Lists each seed that is not a member or has been seen with another key, with the reason. */
+    /**
+     * Returns one line for each seed that is not a live member or uses a different encryption key.
+     * The line gives the seed and the reason, such as "connection refused".
+     */
     List<String> explain() {
         List<String> lines = new ArrayList<>();
         for (SeedLookup answer : seeds.answers()) {

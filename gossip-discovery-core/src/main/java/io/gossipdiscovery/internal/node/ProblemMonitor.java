@@ -29,7 +29,7 @@ final class ProblemMonitor {
         this.view = view;
     }
 
-    /** Starts the updates. They end with the event loop. */
+    /** Schedules the periodic update of the problem list, which runs until the event loop stops. */
     void start(EventLoopThread eventLoop) {
         eventLoop.schedule(
                 () -> {

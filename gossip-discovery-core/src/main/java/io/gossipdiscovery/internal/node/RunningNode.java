@@ -86,7 +86,7 @@ public final class RunningNode implements GossipDiscovery {
 
     @Override
     public Subscription watch(Consumer<Catalog> watcher) {
-        return watch(this::catalog, watcher, Runnable::run); // on a thread of the node's pool
+        return watch(this::catalog, watcher, Runnable::run); // runs on the node's callback pool
     }
 
     @Override

@@ -19,7 +19,10 @@ final class SelfDescription {
 
     private SelfDescription() {}
 
-    /** Returns what happened to a member, as lines. For the node itself, adds its description. */
+    /**
+     * Returns the recorded history of a member as text lines. If the member is this node, its
+     * settings, health and counters are appended.
+     */
     static List<String> historyOf(Node node, Address member) {
         List<String> lines = new ArrayList<>();
         node.history().explain(member).steps().forEach(it -> lines.add(it.at() + " " + it.text()));

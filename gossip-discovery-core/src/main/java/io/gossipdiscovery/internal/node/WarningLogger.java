@@ -104,7 +104,10 @@ final class WarningLogger implements SwimListener {
         }
     }
 
-    /** Warns that this node stops with events that may be lost. Thread-safe. */
+    /**
+     * Warns that this node is stopping before all members have acknowledged the events that it
+     * published. Thread-safe.
+     */
     @Override
     public void eventsUnconfirmed(List<NodeId> members) {
         boolean isMeantToBeAlone = !hasSeeds && view.members().size() == 1;
@@ -137,7 +140,7 @@ final class WarningLogger implements SwimListener {
     }
 
     static void logFailure(Throwable e) {
-        if (!(e instanceof OutOfMemoryError)) { // the supervisor logs that
+        if (!(e instanceof OutOfMemoryError)) { // Supervisor logs an OutOfMemoryError itself
             log.error(
                     "Skipped an event because its handler failed. Further failures are only counted",
                     e);

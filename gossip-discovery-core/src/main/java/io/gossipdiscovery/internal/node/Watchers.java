@@ -90,13 +90,16 @@ final class Watchers {
         // The remaining fields are guarded by this object's lock, which is never held while
         // application code runs.
 
-        /** Whether a call is waiting for the executor or running. */
+        /** Whether an invocation of the watcher is queued or running. */
         private boolean isBusy;
 
         /** Whether a change has occurred since the latest callback began. */
         private boolean isOutdated;
 
-        /** The thread of the running call, until that call ends or is reported as slow. */
+        /**
+         * The thread that is running the watcher. It is null if the watcher is not running, or has
+         * already been logged as slow.
+         */
         private @Nullable Thread caller;
 
         private long callStartNanos;
@@ -113,7 +116,10 @@ final class Watchers {
             }
         }
 
-        /** Records a change, and returns true unless a call is already waiting or running. */
+        /**
+         * Records that the snapshot has changed, and returns whether the watcher must be scheduled.
+         * Returns false if it is already queued or running.
+         */
         private synchronized boolean needsCall() {
             isOutdated = true;
             if (isBusy) {
@@ -127,7 +133,7 @@ final class Watchers {
         private void submit(Executor to, Runnable task) {
             try {
                 to.execute(task);
-            } catch (Throwable e) { // the next change tries again
+            } catch (Throwable e) { // the watcher is submitted again on the next change
                 callEnded();
                 if (!isClosed) {
                     log.warn("The executor of a watcher failed", e);
@@ -158,7 +164,10 @@ final class Watchers {
             callStartNanos = nanoTime.getAsLong();
         }
 
-        /** Returns whether there was a change that the call may have missed. */
+        /**
+         * Marks the watcher as idle, and returns whether it must run again because the snapshot
+         * changed in the meantime.
+         */
         private synchronized boolean callEnded() {
             isBusy = false;
             caller = null;

@@ -19,7 +19,10 @@ import java.util.Optional;
 public final class OwnAddresses {
     private static final Logger log = BackgroundLog.getLogger(OwnAddresses.class);
 
-    /** Addresses that are reserved for documentation, so only a default route leads to them. */
+    /**
+     * Addresses for finding this machine's default route. They are reserved for documentation, so
+     * no more specific route should match them.
+     */
     private static final List<Address> ANYWHERE =
             List.of(Address.of("203.0.113.1", 9), Address.of("2001:db8::1", 9));
 

@@ -83,7 +83,7 @@ public final class Seeds implements SeedSource {
         try {
             return resolveAll(sources);
         } catch (RuntimeException e) {
-            return List.of(); // resolveAll has logged it
+            return List.of(); // resolveAll has logged the failure
         }
     }
 

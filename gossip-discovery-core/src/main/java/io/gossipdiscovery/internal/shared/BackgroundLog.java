@@ -35,7 +35,10 @@ public final class BackgroundLog {
     /** Maximum time that {@link #flush} waits. */
     private static final long FLUSH_MILLIS = 1_000;
 
-    /** The idle time after which the thread ends. It is short, because no node owns the thread. */
+    /**
+     * The idle time after which the logging thread exits. It is short, because the thread is shared
+     * by all nodes and is not shut down when they close.
+     */
     private static final long IDLE_MILLIS = 50;
 
     private static final Executor WRITER = newWriter();

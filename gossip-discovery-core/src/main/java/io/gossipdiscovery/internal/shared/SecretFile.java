@@ -12,8 +12,9 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.util.function.Function;
 
 /**
- * Reads a file of keys, tokens or certificates. No message contains the contents or the name of the
- * file, because a secret is easily given in place of the name. All methods block. Not thread-safe.
+ * Reads a file of keys, tokens or certificates. Error messages omit both the contents and the name
+ * of the file, because a user may have configured the secret itself as the file name by mistake.
+ * All methods block. Not thread-safe.
  */
 public final class SecretFile {
 

@@ -21,8 +21,8 @@ import java.util.Optional;
 /**
  * One attempt to connect to a TCP port, which sends nothing and uses no proxy. Not thread-safe.
  *
- * <p>Code on an event loop cannot wait for this class. It connects by itself, and lets {@link
- * Result} interpret the outcome.
+ * <p>This class blocks. Code on an event loop should open its own non-blocking connection, and use
+ * {@link Result} to classify the outcome.
  */
 public final class TcpProbe implements AutoCloseable {
     /** The default timeout of a probe. */
@@ -46,19 +46,24 @@ public final class TcpProbe implements AutoCloseable {
         REFUSED,
         /** The machine did not answer in time, or was not found. */
         NO_REPLY,
-        /** This machine could not try, for example because it has no file descriptor left. */
+        /**
+         * This machine could not attempt the connection, for example because it has no file
+         * descriptor left.
+         */
         LOCAL_ERROR;
 
         /**
-         * Interprets an established connection. If nobody listens on a port of this machine, a
-         * socket may get that port and connect to itself.
+         * Classifies an established connection as ACCEPTED, or as REFUSED if the socket has
+         * connected to itself. That can happen if nothing listens on a local port and the socket is
+         * assigned the same port as its source.
          */
         public static Result ofConnection(SocketAddress local, SocketAddress remote) {
             return Objects.equals(local, remote) ? REFUSED : ACCEPTED;
         }
 
         /**
-         * Interprets a failure by its type, because the operating system may translate its message.
+         * Classifies a failed connection attempt by the type of the exception. The message is not
+         * used, because it may be localized.
          */
         public static Result ofFailure(Throwable cause) {
             if (cause instanceof SocketTimeoutException
@@ -79,7 +84,7 @@ public final class TcpProbe implements AutoCloseable {
         result = connect(new InetSocketAddress(host, port), timeout);
     }
 
-    /** Connects, which blocks, and closes the connection at once. */
+    /** Opens a connection, closes it immediately and returns the result. This method blocks. */
     public static Result once(String host, int port, Duration timeout) {
         try (TcpProbe probe = new TcpProbe(host, port, timeout)) {
             return probe.result;
@@ -92,8 +97,9 @@ public final class TcpProbe implements AutoCloseable {
     }
 
     /**
-     * Probes the port of an instance. If the JVM's settings send calls to it through a proxy, a
-     * direct connection would say nothing about it, so the result is a local error.
+     * Probes the port of an instance. Returns {@link Result#LOCAL_ERROR} without connecting if the
+     * JVM is configured to reach the instance through a proxy, because a direct connection would
+     * prove nothing.
      */
     public static Result of(String host, int port, boolean isSecure, Duration timeout) {
         return isBehindProxy(host, port, isSecure) ? Result.LOCAL_ERROR : once(host, port, timeout);
@@ -133,7 +139,7 @@ public final class TcpProbe implements AutoCloseable {
             if (Result.ofConnection(socket.getLocalSocketAddress(), address) == Result.ACCEPTED) {
                 return Result.ACCEPTED;
             }
-            socket.setSoLinger(true, 0); // frees the port for its program at once
+            socket.setSoLinger(true, 0); // skip TIME_WAIT, so a server can bind the port
             socket.close();
             failure = new ConnectException("Connection refused");
         } catch (IOException e) {
@@ -162,8 +168,8 @@ public final class TcpProbe implements AutoCloseable {
 
     /**
      * Closes the client side of the connection and waits for the server to react. Otherwise,
-     * repeated probes could fill the accept queue of a busy server, which holds only five
-     * connections in Python.
+     * repeated probes could fill the accept queue of a busy server, which can be very short (five
+     * connections in Python's built-in server).
      *
      * @return whether the server has closed or reset the connection, or has sent data, in time
      */

@@ -7,11 +7,14 @@ import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.internal.swim.sync.Joiner;
 
 /**
- * Lets this node leave the cluster, after all members have confirmed its events. A node that has
- * published events right after its start first joins the cluster.
+ * Delays this node's departure from the cluster until all members have acknowledged the application
+ * events that it published. If the node is still joining, it waits for that too, so that the events
+ * can be delivered.
  */
 final class GracefulLeave {
-    /** Time between two checks whether the events are confirmed. */
+    /**
+     * The interval for checking whether all members have acknowledged this node's published events.
+     */
     private static final long CHECK_NANOS = 5_000_000;
 
     private final SwimContext context;
@@ -34,7 +37,10 @@ final class GracefulLeave {
         this.publisher = publisher;
     }
 
-    /** Starts to leave. After {@code waitNanos}, leaves even if events are not confirmed. */
+    /**
+     * Starts leaving the cluster. The node first waits at most {@code waitNanos} for members to
+     * acknowledge its published events.
+     */
     void start(long waitNanos) {
         if (!hasStarted) {
             hasStarted = true;

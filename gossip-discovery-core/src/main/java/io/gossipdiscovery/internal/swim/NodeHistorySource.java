@@ -12,7 +12,8 @@ import java.util.function.Supplier;
  * clients.
  *
  * @param history returns what happened to the member at an address, one line for each step
- * @param ended returns the instances that ended in the last hour, oldest first
+ * @param ended returns the instances that stopped or were deregistered in the last hour, oldest
+ *     first
  */
 public record NodeHistorySource(
         Function<Address, List<String>> history, Supplier<List<EndedInstance>> ended) {}

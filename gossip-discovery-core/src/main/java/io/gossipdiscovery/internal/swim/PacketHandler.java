@@ -4,9 +4,9 @@ import io.gossipdiscovery.internal.swim.events.ApplicationMessages;
 import io.gossipdiscovery.internal.swim.failuredetector.FailureDetector;
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
-import io.gossipdiscovery.internal.swim.membership.MemberState;
 import io.gossipdiscovery.internal.swim.membership.Membership;
 import io.gossipdiscovery.internal.swim.membership.PeerObservations;
+import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.InvalidPacketException;
 import io.gossipdiscovery.internal.swim.message.Message;
@@ -108,8 +108,9 @@ final class PacketHandler {
         }
         Address source = packet.sender().address();
         if (packet.message() instanceof Message.Replaced && members.get(source) == null) {
-            // An unknown node now uses the address of a former member. It may belong to another
-            // cluster.
+            // A different process now uses the address of a former member, and may belong to
+            // another cluster. Ignore its reply, and stop pinging the address if the member is long
+            // gone.
             if (members.former().mayBeReused(source)) {
                 members.former().remove(source);
             }
@@ -118,7 +119,10 @@ final class PacketHandler {
         return packet;
     }
 
-    /** Handles a packet of which this node can read only the header. */
+    /**
+     * Handles a packet in a wire version that this node does not support, by telling the sender
+     * which versions it does support.
+     */
     private void handleOtherVersion(Packet packet) {
         WireVersions own = context.wireVersions();
         WireVersions theirs = packet.header().spoken();
@@ -137,8 +141,8 @@ final class PacketHandler {
         if (isConflict) {
             sender.sendVersionNotice(packet);
         } else {
-            sender.replyWithOwnId(
-                    packet); // the sender did not know which versions this node speaks
+            // The reply's header lists the supported versions.
+            sender.replyWithOwnId(packet);
         }
     }
 
@@ -177,16 +181,16 @@ final class PacketHandler {
      * packets, or an empty list if the request is invalid. If this node does not know the request
      * or its version, the reply is a version notice.
      */
-    List<ByteBuffer> answerReader(Address from, ByteBuffer bytes, NodeHistorySource memory) {
+    List<ByteBuffer> answerReader(Address from, ByteBuffer bytes, NodeHistorySource historySource) {
         try {
             Packet packet = reader.read(TransportKind.TCP, from, bytes);
             ReadOnlyResponseWriter answer =
                     new ReadOnlyResponseWriter(context, members, packet.header());
             if (packet.message() instanceof Message.DetailsRequest request) {
-                return answer.details(request.member(), memory.history());
+                return answer.details(request.member(), historySource.history());
             }
             if (packet.message() instanceof Message.EndedRequest) {
-                return answer.ended(memory.ended().get());
+                return answer.ended(historySource.ended().get());
             }
             if (packet.message() instanceof Message.Unknown) {
                 boolean isConflict =
@@ -228,7 +232,7 @@ final class PacketHandler {
 
     /** Returns whether this is a ping from a live member, or from its restarted process. */
     boolean isPingOfMember(Packet packet) {
-        MemberState known = members.get(packet.sender().address());
+        TrackedMember known = members.get(packet.sender().address());
         return packet.message() instanceof Message.Ping
                 && known != null
                 && (known.id().generation() < packet.sender().generation()
@@ -236,7 +240,7 @@ final class PacketHandler {
     }
 
     private void recordArrival(Packet packet) {
-        MemberState member = members.get(packet.sender().address());
+        TrackedMember member = members.get(packet.sender().address());
         if (member != null && member.id().equals(packet.sender())) {
             PeerObservations.Traffic traffic = member.contact().traffic(packet.transport());
             traffic.receivedNanos = context.now();
@@ -251,18 +255,18 @@ final class PacketHandler {
      * could be forged, so it gets no large UDP reply until it has answered.
      */
     private void probeIfUnproven(Packet packet, Message.SyncRequest request) {
-        MemberState asker = members.getLive(packet.sender());
+        TrackedMember asker = members.getLive(packet.sender());
         if (request.isUdpOnly() && asker != null && !asker.contact().hasAnswered) {
             failureDetector.checkNow(asker.address());
         }
     }
 
     /**
-     * Sends a peer its own status if that is SUSPECT, DEAD or LEFT here. Called after a packet from
-     * the peer, which can then announce that it is alive.
+     * Tells the sender of a packet that this node lists it as SUSPECT, DEAD or LEFT, if that is the
+     * case, so that the sender can announce that it is alive.
      */
     private void sendStatusIfSuspect(NodeId node) {
-        MemberState member = members.get(node.address());
+        TrackedMember member = members.get(node.address());
         if (member == null
                 || member.status() == MemberStatus.ALIVE
                 || member.status() == MemberStatus.LEFT && member.id().equals(node)

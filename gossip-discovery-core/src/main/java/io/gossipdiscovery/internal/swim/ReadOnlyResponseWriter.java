@@ -4,8 +4,8 @@ import io.gossipdiscovery.internal.shared.diagnostics.EndedInstance;
 import io.gossipdiscovery.internal.shared.diagnostics.MemberDetails;
 import io.gossipdiscovery.internal.shared.diagnostics.MemberDetails.Traffic;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
-import io.gossipdiscovery.internal.swim.membership.MemberState;
 import io.gossipdiscovery.internal.swim.membership.PeerObservations;
+import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Packet;
 import io.gossipdiscovery.internal.swim.message.PacketWriter;
@@ -41,7 +41,7 @@ final class ReadOnlyResponseWriter {
     /** Returns the packets that tell a read-only client the status and metadata of all members. */
     List<ByteBuffer> view() {
         PacketWriter packet = begin(new Message.View(0, false));
-        for (MemberState member : members.all()) {
+        for (TrackedMember member : members.all()) {
             packet = add(packet, RumorCodec.encode(member.statusRumor(context.now())));
             if (member.metadata() != null) {
                 packet = add(packet, RumorCodec.encode(member.metadataRumor()));
@@ -84,7 +84,10 @@ final class ReadOnlyResponseWriter {
         return List.of(begin(new Message.Details(details)).finish());
     }
 
-    /** Returns the packet that tells a read-only client which instances have ended. */
+    /**
+     * Returns the packet that tells a read-only client which instances have recently stopped or
+     * been deregistered.
+     */
     List<ByteBuffer> ended(List<EndedInstance> instances) {
         return List.of(begin(new Message.Ended(instances)).finish());
     }
@@ -94,7 +97,7 @@ final class ReadOnlyResponseWriter {
         return List.of(begin(WireVersions.NONE, new Message.Unknown()).finish());
     }
 
-    private MemberDetails details(MemberState member, List<String> history) {
+    private MemberDetails details(TrackedMember member, List<String> history) {
         return new MemberDetails(
                 member.id(),
                 member.status(),

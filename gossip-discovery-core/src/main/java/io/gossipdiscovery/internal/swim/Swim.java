@@ -60,7 +60,7 @@ public final class Swim {
     private final ApplicationMessages applicationMessages;
     private final PacketHandler packetHandler;
     private final PacketSender sender;
-    private final GracefulLeave departure;
+    private final GracefulLeave gracefulLeave;
 
     /** True while the node drops packets that waited in the socket during a long pause. */
     private boolean isDrainingOldPackets;
@@ -87,7 +87,7 @@ public final class Swim {
         joiner = new Joiner(context, membership, sender);
         sync = new Sync(context, membership, sender, gossiper, joiner);
         applicationMessages = new ApplicationMessages(context, membership.members(), sender);
-        departure =
+        gracefulLeave =
                 new GracefulLeave(
                         context, membership, joiner, propagation, applicationMessages.publisher());
         packetHandler =
@@ -106,11 +106,11 @@ public final class Swim {
     }
 
     /**
-     * Lets this node continue after one at the same address that has failed. Call it directly after
-     * {@link #start}.
+     * Rejoins the cluster after the previous {@code Swim} of this process crashed with a fatal
+     * error. Call it directly after {@link #start}.
      *
-     * @param peers the members that the failed node knew
-     * @param hasLostEvents whether it had accepted events that may not have arrived
+     * @param peers the members that were known before the crash
+     * @param hasLostEvents whether published events were still unacknowledged at the crash
      */
     public void takeOver(List<NodeId> peers, boolean hasLostEvents) {
         peers.forEach(membership.members().former()::add);
@@ -122,7 +122,9 @@ public final class Swim {
     }
 
     /**
-     * Notices if the machine has slept, and treats the sleep as a pause. Call it before each input.
+     * Detects that the machine was suspended by comparing the wall clock with the monotonic clock,
+     * and treats that like a process pause. Call it before passing in each packet, timer tick or
+     * command.
      *
      * @param wallClockMillis the current time, as from {@link System#currentTimeMillis}
      */
@@ -136,7 +138,7 @@ public final class Swim {
     }
 
     /**
-     * Handles a packet. Returns whether it was a live member's ping for this process.
+     * Handles a packet. Returns true if it was a ping that a live member addressed to this process.
      *
      * @param bytes read from position to limit; not kept
      */
@@ -163,9 +165,9 @@ public final class Swim {
      * @return the packets of the answer; none if the request is invalid
      */
     public List<ByteBuffer> answerReader(
-            long nowNanos, Address from, ByteBuffer request, NodeHistorySource memory) {
+            long nowNanos, Address from, ByteBuffer request, NodeHistorySource historySource) {
         setTime(nowNanos);
-        return packetHandler.answerReader(from, request, memory);
+        return packetHandler.answerReader(from, request, historySource);
     }
 
     /** Runs all timers that are due. */
@@ -184,12 +186,12 @@ public final class Swim {
             membership
                     .members()
                     .rejoinHandler()
-                    .memberChanged(change); // notice the end of a partition
+                    .memberChanged(change); // detect that a network partition has healed
             gossiper.memberChanged(change); // gossip the change
-            failureDetector.memberChanged(change); // start, shorten or end the suspicion
-            sync.memberChanged(change); // keep the seed up to date
-            joiner.memberChanged(change); // look for dead members
-            applicationMessages.memberChanged(change); // bring new members up to date
+            failureDetector.memberChanged(change); // schedule the timeout of a suspicion
+            sync.memberChanged(change); // while joining, sync new members with a seed
+            joiner.memberChanged(change); // schedule attempts to find lost peers again
+            applicationMessages.memberChanged(change); // update the recipients of events
             Member before = change.before();
             Member after = change.after();
             if (!Objects.equals(before, after)) {
@@ -217,8 +219,8 @@ public final class Swim {
     }
 
     /**
-     * Replaces the instances that this node serves. It then holds none for others, and has no
-     * links.
+     * Replaces the instances that this node runs itself, and clears its {@link HeldInstance}s and
+     * its links to other sites.
      *
      * @throws IllegalArgumentException if they are too many or too large; nothing changes then
      */
@@ -227,10 +229,11 @@ public final class Swim {
     }
 
     /**
-     * Replaces the instances that this node serves, those that it holds for others, and its links
-     * to other sites.
+     * Replaces the instances that this node serves, those that it announces on behalf of other
+     * processes, and its links to other sites.
      *
-     * @param held in {@link HeldInstance#ORDER}. The caller keeps them within their limits
+     * @param held the instances of other processes, sorted by {@link HeldInstance#ORDER}. The
+     *     caller must enforce their size limits
      */
     public void setInstances(
             long nowNanos,
@@ -243,9 +246,9 @@ public final class Swim {
     }
 
     /**
-     * Announces a problem of this node in place of the last one of its kind.
+     * Publishes a problem in this node's metadata, replacing any earlier problem of the same kind.
      *
-     * @param detail empty if the problem has ended
+     * @param detail a description of the problem, or empty to remove it
      */
     public void setProblem(long nowNanos, ProblemKind kind, Optional<String> detail) {
         setTime(nowNanos);
@@ -314,11 +317,14 @@ public final class Swim {
      */
     public void leave(long nowNanos, long waitNanos) {
         setTime(nowNanos);
-        departure.start(waitNanos);
+        gracefulLeave.start(waitNanos);
         applyMemberChanges();
     }
 
-    /** Memory of this node's events that members are still fetching, in bytes. */
+    /**
+     * Returns the size in bytes of this node's published events that some members have yet to
+     * acknowledge.
+     */
     public long eventBacklogBytes() {
         return applicationMessages.publisher().backlogBytes(joiner.expectsMembers());
     }
@@ -345,12 +351,12 @@ public final class Swim {
         return joiner.hasView();
     }
 
-    /** Returns the last few nodes that have reached the advertised address of this one. */
+    /** Returns the last few nodes whose pings have arrived at this node's advertised address. */
     public List<Address> reachedBy() {
         return membership.localMember().reachability().pingedBy();
     }
 
-    /** How far this node has joined the cluster. */
+    /** Returns this node's progress in joining the cluster. */
     public JoinProgress.State joinState() {
         return membership.members().join().state();
     }
@@ -386,7 +392,8 @@ public final class Swim {
         context.listeners().notify(l -> l.processPaused(pauseNanos));
         failureDetector.wasPaused();
         membership.members().rejoinHandler().paused(pauseNanos);
-        // Join again if others may soon forget members that died during the pause.
+        // After a very long pause, rejoin from scratch. Peers may soon forget the members that died
+        // meanwhile, and this node would then reintroduce them as alive.
         if (pauseNanos >= context.config().sync().forgetAfter().toNanos() / 2) {
             isDrainingOldPackets = true;
             rejoin();
@@ -394,8 +401,8 @@ public final class Swim {
     }
 
     /**
-     * Forgets all members and joins again after a long pause. Otherwise, this node could spread
-     * news of members that died during the pause and that others have already forgotten.
+     * Forgets all members and joins again after a long pause. Otherwise, this node could report
+     * members as alive that died during the pause and that others have already forgotten.
      */
     private void rejoin() {
         membership.members().join().startRejoin();

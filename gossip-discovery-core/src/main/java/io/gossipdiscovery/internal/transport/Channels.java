@@ -59,7 +59,7 @@ final class Channels {
 
                     @Override
                     protected boolean closeOnReadError(Throwable cause) {
-                        return !isActive(); // an error loses only one connection
+                        return !isActive(); // a failed accept must not close the server socket
                     }
                 });
     }

@@ -19,7 +19,7 @@ final class ConnectionLimit {
     private final int maxPerHost;
     private final long maxBytes;
 
-    /** The bytes that each connection holds, oldest connection first. */
+    /** Maps each connection to the number of bytes that it buffers, oldest connection first. */
     private final Map<InboundConnection, Long> held = new LinkedHashMap<>();
 
     private long bytes;

@@ -55,15 +55,16 @@ public final class EventLoopThread implements Executor, AutoCloseable {
         loop = newLoop(this::startThread, sockets);
     }
 
-    /** Opens an event loop. It and its transport write to the counters; no other thread may. */
+    /** Opens an event loop. Only its thread may write to the given counters. */
     public static EventLoopThread open(Counters counters) {
         return new EventLoopThread(new OpenSockets(), counters);
     }
 
     /**
-     * Creates an event loop in the only way that Netty 4.1 and 4.2 both have: through a group. When
-     * a loop of a group ends, the group starts Netty's global thread, which keeps the JVM alive for
-     * a second. So the group gets a substitute that never runs.
+     * Creates a standalone event loop. The only way that works in both Netty 4.1 and 4.2 is to let
+     * a group create it. However, when its loop terminates, a group starts Netty's global executor
+     * thread, which keeps the JVM alive for a second. This method therefore keeps the real loop,
+     * and hands the group a dummy that never runs.
      */
     @SuppressWarnings("deprecation")
     private static EventLoop newLoop(Executor thread, OpenSockets sockets) {
@@ -103,7 +104,10 @@ public final class EventLoopThread implements Executor, AutoCloseable {
         }
     }
 
-    /** Starts to use a channel without which the node cannot work. Called on the event loop. */
+    /**
+     * Registers a listening channel, and treats its unexpected closing as a fatal error of the
+     * node. Must be called on the event loop.
+     */
     void registerPort(Channel channel) {
         channel.closeFuture().addListener(closed -> failUnlessClosing(ended));
         loop.register(channel);
@@ -142,7 +146,10 @@ public final class EventLoopThread implements Executor, AutoCloseable {
         firstFailure.complete(e);
     }
 
-    /** Records that the state of this event loop cannot be trusted any more. Needs no memory. */
+    /**
+     * Records a fatal error and wakes the supervisor thread, which then replaces this event loop.
+     * This allocates nothing, so it works after an {@link OutOfMemoryError}.
+     */
     public void failedFatally(Throwable e) {
         if (fatalError == null) {
             fatalError = e;
@@ -176,7 +183,10 @@ public final class EventLoopThread implements Executor, AutoCloseable {
         }
     }
 
-    /** Returns what the thread is doing now. Empty if it does not run. */
+    /**
+     * Returns the stack trace of the event loop's thread, or an empty list if the thread is not
+     * running.
+     */
     public List<StackTraceElement> stackTrace() {
         Thread started = thread;
         return started == null ? List.of() : List.of(started.getStackTrace());

@@ -23,8 +23,9 @@ import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * An accepted TCP connection that reads one packet. It then answers a query, or just closes. Only a
- * member's lifeline stays open, so that the member sees it break if this process crashes.
+ * An accepted TCP connection that reads one packet. It then answers a query, or just closes. The
+ * exception is a {@link Frame#LIFELINE} connection from a member, which stays open so that the
+ * member sees it break if this process crashes.
  */
 final class InboundConnection extends SimpleChannelInboundHandler<ByteBuf> {
     private final TcpServer server;
@@ -89,7 +90,11 @@ final class InboundConnection extends SimpleChannelInboundHandler<ByteBuf> {
         }
     }
 
-    /** Writes one part at a time, because the JDK copies all that it is given to direct memory. */
+    /**
+     * Writes the next packet of the answer, or closes the connection after the last one. Packets
+     * are written one at a time to limit direct memory, into which the JDK copies everything that
+     * is being written.
+     */
     private void writeAnswer() {
         if (answer.isEmpty()) {
             close();
@@ -156,7 +161,8 @@ final class InboundConnection extends SimpleChannelInboundHandler<ByteBuf> {
         server.answers.remove(this);
         server.lifelines.remove(this);
         if (channel.pipeline().context(decoder) != null) {
-            // Frees its buffer now. Otherwise, Netty would first read all other connections.
+            // Remove the decoder to free its buffer immediately. Closing the channel alone would
+            // free it only after Netty has read from all other connections.
             channel.pipeline().remove(decoder);
         }
         channel.close();
@@ -185,7 +191,7 @@ final class InboundConnection extends SimpleChannelInboundHandler<ByteBuf> {
         protected @Nullable Object decode(ChannelHandlerContext context, ByteBuf bytes)
                 throws Exception {
             if (!isReading) {
-                close(); // nothing may follow the packet
+                close(); // a peer may send only one packet per connection
             } else if (bytes.readableBytes() >= Frame.HEADER_BYTES
                     && Frame.of(bytes.getInt(bytes.readerIndex())) == null) {
                 reject(DropReason.FOREIGN);

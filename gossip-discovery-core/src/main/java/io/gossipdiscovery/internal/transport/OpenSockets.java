@@ -13,8 +13,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Opens and remembers the JDK's sockets and selectors of one event loop. If an error ends the
- * thread, Netty leaves them open, and the node could not use its port again. Thread-safe.
+ * A {@link SelectorProvider} that tracks the sockets and selectors of one event loop, so that they
+ * can be closed if its thread dies. Netty would leave them open, and the node could not bind its
+ * port again. Thread-safe.
  */
 class OpenSockets extends SelectorProvider {
     private final SelectorProvider jdk = SelectorProvider.provider();
@@ -29,12 +30,15 @@ class OpenSockets extends SelectorProvider {
         try {
             socket.close();
         } catch (IOException e) {
-            // nothing more can be done with it
+            // Ignore the failure, because the socket is being discarded anyway.
         }
         open.remove(socket);
     }
 
-    /** Closes the selectors too: a socket keeps its port until its selector has released it. */
+    /**
+     * Closes all tracked sockets and selectors. The selectors must be closed too, because a socket
+     * does not release its port while it is registered with one.
+     */
     void closeAll() {
         open.forEach(this::close);
     }

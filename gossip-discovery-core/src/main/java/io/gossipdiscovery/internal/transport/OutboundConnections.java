@@ -36,7 +36,7 @@ import java.util.function.Consumer;
 final class OutboundConnections {
     /**
      * Maximum number of packets that are being sent to one address. Further ones are dropped, so
-     * that one listener that never accepts or reads cannot take all connections.
+     * that one peer that never accepts or reads cannot take all connections.
      */
     private static final int MAX_PER_ADDRESS = 128;
 
@@ -103,7 +103,7 @@ final class OutboundConnections {
     /** Starts the connections that were requested since the last call. */
     void flush() {
         if (!unstarted.isEmpty()) {
-            List<Connection> starting = List.copyOf(unstarted); // the listener may request more
+            List<Connection> starting = List.copyOf(unstarted); // start() may add to the list
             unstarted.clear();
             starting.forEach(Connection::start);
         }
@@ -141,7 +141,8 @@ final class OutboundConnections {
             channel.config()
                     .setAutoRead(isLifeline)
                     .setConnectTimeoutMillis((int) limits.connectTimeout().toMillis());
-            // Lets a node that restarts listen on the port that this socket happens to get.
+            // Set SO_REUSEADDR, so that this socket's ephemeral port cannot prevent a restarting
+            // node on this machine from listening on the same port.
             channel.config().setOption(ChannelOption.SO_REUSEADDR, true);
             InetSocketAddress target = new InetSocketAddress(to.inet(), to.port());
             // Skip the bind for peers on this host: it is slow with thousands of open connections.
@@ -182,7 +183,7 @@ final class OutboundConnections {
                             } else if (!isClosed) {
                                 next.accept(step.channel());
                             }
-                        } catch (RuntimeException | Error e) { // Netty would only log it
+                        } catch (RuntimeException | Error e) { // Netty would only log the exception
                             failed(e);
                         }
                     });
@@ -190,7 +191,7 @@ final class OutboundConnections {
 
         @Override
         protected void channelRead0(ChannelHandlerContext context, Object bytes) {
-            end(false); // a lifeline must stay idle
+            end(false); // the peer must never send data on this connection
         }
 
         @Override

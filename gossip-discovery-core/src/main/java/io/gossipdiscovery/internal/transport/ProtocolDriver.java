@@ -31,13 +31,16 @@ public final class ProtocolDriver implements TransportListener {
     /** Callbacks from the driver to the node that owns it. Called on the event loop. */
     public interface Owner {
         /** Called after all input of one event loop iteration has been handled. */
-        void turnEnded(Swim swim);
+        void iterationEnded(Swim swim);
 
         /** A TCP connection that this node opened was accepted or refused. */
         void connectionAttemptEnded(Address to, boolean isAccepted);
 
-        /** Returns what the node remembers, for a read-only client. */
-        NodeHistorySource memory();
+        /**
+         * Returns the node's diagnostic history, which is used to answer the queries of read-only
+         * clients.
+         */
+        NodeHistorySource historySource();
     }
 
     /**
@@ -51,13 +54,13 @@ public final class ProtocolDriver implements TransportListener {
      * After a process pause, all waiting packets count as read once this many event loop iterations
      * in a row have delivered none. One is too few, as a TCP connection must be accepted first.
      */
-    private static final int EMPTY_TURNS = 3;
+    private static final int EMPTY_ITERATIONS = 3;
 
     /**
      * Maximum number of event loop iterations for reading the packets that piled up during a
      * process pause. After that, overdue timers run even if more packets wait.
      */
-    private static final int MAX_READING_TURNS = 128;
+    private static final int MAX_READING_ITERATIONS = 128;
 
     /** Minimum wake-up delay after an exception, so repeated failures cannot cause a busy loop. */
     private static final long FAILURE_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -70,14 +73,14 @@ public final class ProtocolDriver implements TransportListener {
     private final Owner owner;
 
     private boolean isStarted;
-    private boolean isTurnOpen;
+    private boolean isIterationOpen;
     private boolean hasFailed;
     private boolean isStopped;
     private long deadlineNanos = Timers.NO_DEADLINE;
     private volatile long dueNanos = System.nanoTime();
     private @Nullable Future<?> nextWakeUp;
-    private int readingTurns;
-    private int emptyTurns;
+    private int readingIterations;
+    private int emptyIterations;
 
     public ProtocolDriver(
             EventLoopThread eventLoop,
@@ -139,7 +142,7 @@ public final class ProtocolDriver implements TransportListener {
 
     @Override
     public boolean packetReceived(TransportKind kind, Address from, ByteBuffer packet) {
-        emptyTurns = 0;
+        emptyIterations = 0;
         boolean[] isPingOfMember = {false};
         handle(now -> isPingOfMember[0] = swim.receive(now, kind, from, packet));
         return isPingOfMember[0];
@@ -156,7 +159,7 @@ public final class ProtocolDriver implements TransportListener {
     @Override
     public List<ByteBuffer> queryReceived(Address from, ByteBuffer request) {
         List<ByteBuffer> answer = new ArrayList<>();
-        handle(now -> answer.addAll(swim.answerReader(now, from, request, owner.memory())));
+        handle(now -> answer.addAll(swim.answerReader(now, from, request, owner.historySource())));
         return answer;
     }
 
@@ -175,13 +178,13 @@ public final class ProtocolDriver implements TransportListener {
                 swim.compareClocks(now, System.currentTimeMillis());
             }
             input.accept(now);
-        } catch (Throwable e) { // the node must go on
+        } catch (Throwable e) { // one failed input must not stop the protocol
             failed(e);
         }
         try {
-            if (!isTurnOpen) {
-                loop.execute(eventLoop.guarded(this::endTurn));
-                isTurnOpen = true;
+            if (!isIterationOpen) {
+                loop.execute(eventLoop.guarded(this::endIteration));
+                isIterationOpen = true;
             }
         } catch (OutOfMemoryError e) {
             failed(e);
@@ -190,16 +193,17 @@ public final class ProtocolDriver implements TransportListener {
 
     /**
      * Updates the member list that the application reads, then sends the queued packets. The order
-     * matters: those packets may acknowledge updates, which must be visible here by then.
+     * matters: those packets may acknowledge updates, and the local application must see an update
+     * before it is acknowledged.
      */
-    private void endTurn() {
-        isTurnOpen = false;
+    private void endIteration() {
+        isIterationOpen = false;
         if (eventLoop.fatalError() != null) {
             return;
         }
         if (!isStopped) {
             try {
-                owner.turnEnded(swim);
+                owner.iterationEnded(swim);
             } catch (Throwable e) {
                 failed(e);
             }
@@ -217,7 +221,7 @@ public final class ProtocolDriver implements TransportListener {
 
     private void scheduleWakeUp() {
         if (nextWakeUp != null && isLate()) {
-            return; // the late wake-up reads all waiting packets first
+            return; // keep the overdue wake-up, which first reads the waiting packets
         }
         long next = swim.nextDeadlineNanos();
         if (next == deadlineNanos && !hasFailed) {
@@ -247,15 +251,17 @@ public final class ProtocolDriver implements TransportListener {
     }
 
     private void wakeUp() {
-        if (isLate() && emptyTurns < EMPTY_TURNS && readingTurns < MAX_READING_TURNS) {
-            emptyTurns++;
-            readingTurns++;
+        if (isLate()
+                && emptyIterations < EMPTY_ITERATIONS
+                && readingIterations < MAX_READING_ITERATIONS) {
+            emptyIterations++;
+            readingIterations++;
             // A 1 ns delay lets the event loop read the sockets first; a delay of 0 would not.
             nextWakeUp = loop.schedule(eventLoop.guarded(this::wakeUp), 1, TimeUnit.NANOSECONDS);
             return;
         }
-        readingTurns = 0;
-        emptyTurns = 0;
+        readingIterations = 0;
+        emptyIterations = 0;
         nextWakeUp = null;
         deadlineNanos = Timers.NO_DEADLINE;
         handle(swim::advance);

@@ -30,7 +30,10 @@ public final class SocketTransport implements Transport {
     private final OutboundConnections outbound;
     private final int port;
 
-    /** Binds the JDK's sockets, so that the caller does not have to wait for the event loop. */
+    /**
+     * Binds the TCP and UDP sockets on the calling thread, so that startup does not have to wait
+     * for the event loop.
+     */
     private SocketTransport(EventLoopThread eventLoop, InetAddress ip, int wanted, TcpLimits limits)
             throws IOException {
         this.eventLoop = eventLoop;

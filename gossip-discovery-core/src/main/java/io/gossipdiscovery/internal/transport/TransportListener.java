@@ -13,8 +13,8 @@ import java.util.List;
  */
 public interface TransportListener {
     /**
-     * Handles a packet. Returns whether it was a member's ping for this process. Only then may its
-     * connection stay open as a lifeline.
+     * Handles a received packet. Returns true if it was a ping that a member addressed to this
+     * process. Only in that case may a {@link Frame#LIFELINE} connection stay open.
      */
     boolean packetReceived(TransportKind transport, Address from, ByteBuffer packet);
 

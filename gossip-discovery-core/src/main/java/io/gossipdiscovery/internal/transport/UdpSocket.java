@@ -55,7 +55,8 @@ final class UdpSocket extends SimpleChannelInboundHandler<DatagramPacket> {
     protected void channelRead0(ChannelHandlerContext context, DatagramPacket datagram) {
         InetSocketAddress sender = datagram.sender();
         ByteBuffer packet = datagram.content().nioBuffer();
-        // A forged packet may come from port 0, which an Address cannot hold.
+        // Address does not allow port 0, from which a forged packet may come. Substitute port 1, so
+        // that the packet can be reported as rejected below.
         Address from = Address.of(sender.getAddress(), Math.max(1, sender.getPort()));
         counters.add(Count.UDP_RECEIVED, 1);
         counters.add(Count.UDP_BYTES_RECEIVED, packet.remaining());

@@ -76,13 +76,13 @@ class SupervisorTest implements Supervisor.Owner, ProtocolDriver.Owner {
     public void replaced() {}
 
     @Override
-    public void turnEnded(Swim swim) {}
+    public void iterationEnded(Swim swim) {}
 
     @Override
     public void connectionAttemptEnded(Address to, boolean isAccepted) {}
 
     @Override
-    public NodeHistorySource memory() {
+    public NodeHistorySource historySource() {
         return new NodeHistorySource(member -> List.of(), List::of);
     }
 }

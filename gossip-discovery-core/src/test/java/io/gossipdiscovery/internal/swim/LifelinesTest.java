@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence;
-import io.gossipdiscovery.internal.swim.membership.MemberState;
+import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
@@ -200,7 +200,7 @@ class LifelinesTest {
         }
 
         private static long place(NodeId node) {
-            return WireFormat.mix(MemberState.hash(node.address()));
+            return WireFormat.mix(TrackedMember.hash(node.address()));
         }
     }
 }

@@ -214,7 +214,7 @@ class ProtocolDriverTest implements ProtocolDriver.Owner, SwimListener, Outbox {
     }
 
     @Override
-    public void turnEnded(Swim swim) {
+    public void iterationEnded(Swim swim) {
         turns.incrementAndGet();
         if (turnEndThrows) {
             throw new IllegalStateException("the turn's end");
@@ -222,7 +222,7 @@ class ProtocolDriverTest implements ProtocolDriver.Owner, SwimListener, Outbox {
     }
 
     @Override
-    public NodeHistorySource memory() {
+    public NodeHistorySource historySource() {
         return new NodeHistorySource(member -> List.of(), List::of);
     }
 

@@ -4,7 +4,7 @@ import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.NodeHistorySource;
 import io.gossipdiscovery.internal.swim.Swim;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
-import io.gossipdiscovery.internal.swim.membership.MemberState;
+import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.MetadataCodec;
 import io.gossipdiscovery.internal.swim.message.Packet;
@@ -234,9 +234,9 @@ final class CheckedNode implements Outbox, SwimListener {
                 .sum();
     }
 
-    /** The formula of {@link MemberState#hash()}. */
+    /** The formula of {@link TrackedMember#hash()}. */
     private long hash(Member member) {
-        long id = MemberState.hash(member.id().address());
+        long id = TrackedMember.hash(member.id().address());
         long hash = WireFormat.mix(id ^ Long.rotateLeft(member.id().generation(), 23));
         hash = WireFormat.mix(hash ^ member.incarnation() ^ Long.rotateLeft(version(member), 41));
         return WireFormat.mix(hash ^ contentHashes.getOrDefault(member.id(), 0L));

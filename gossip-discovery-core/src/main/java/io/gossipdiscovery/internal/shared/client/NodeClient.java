@@ -48,8 +48,9 @@ import java.util.Optional;
  * built on it.
  *
  * <p>Thread-safe. Each method opens a connection, and throws an {@link IOException} if there is no
- * answer within some seconds. Except for a seed, a node must answer under the address at which it
- * was asked, so that a relay cannot pass one node off as another.
+ * answer within some seconds. Unless a seed is being queried, the answering node's advertised
+ * address must equal the address that was contacted, so that a relay cannot pass one node off as
+ * another.
  */
 public final class NodeClient {
 
@@ -62,15 +63,15 @@ public final class NodeClient {
     private final Seeds seeds;
     private final PacketReader reader;
     private final KeyRing keys;
-    private final PacketCipher cipher; // guarded by itself
+    private final PacketCipher cipher; // synchronize on the cipher to use it
     private final SecureRandom random = new SecureRandom();
 
     /**
-     * Creates a reader. Uses only the cluster name, the keys, the seeds and the isolation timeout
-     * of the configuration.
+     * Creates a client that uses only the cluster name, the keys and the seeds of the
+     * configuration.
      *
      * <p>The keys may be read-only keys, which start with {@code read-}. The command {@code gossip
-     * read-only-key} prints them. If a node does not accept a key, the reader tries the next one.
+     * read-only-key} prints them. If a node does not accept a key, the client tries the next one.
      *
      * @throws IllegalArgumentException if a key or a seed is invalid, or if only some of the keys
      *     are read-only
@@ -94,7 +95,10 @@ public final class NodeClient {
         }
     }
 
-    /** Thrown if another node answers than the one that was asked. The message names both. */
+    /**
+     * Thrown if the answer comes from a different node than the one that was queried. The message
+     * names both nodes.
+     */
     public static final class WrongNodeException extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -144,8 +148,9 @@ public final class NodeClient {
     }
 
     /**
-     * Returns all members that a node knows, the node itself first. Leaves out the instances that a
-     * node on this machine would drop.
+     * Returns all members that a node knows, the node itself first. Instances that are invalid, or
+     * whose host is unusable from this machine (such as another machine's loopback address), are
+     * omitted.
      *
      * @param node the address that the node advertises
      */
@@ -175,19 +180,25 @@ public final class NodeClient {
         return members(rumors, answer.here());
     }
 
-    /** Returns what a node remembers about each member, without their histories. */
+    /**
+     * Asks a node for the status of each member and the times of its latest traffic with it. The
+     * members' histories are not included.
+     */
     public List<MemberDetails> details(Address node) throws IOException {
         return askForDetails(node, null);
     }
 
-    /** Returns what a node remembers about a member, or empty if it does not know the member. */
+    /**
+     * Asks a node for one member's status, traffic times and history. Returns empty if the node
+     * does not know the member.
+     */
     public Optional<MemberDetails> details(Address node, Address member) throws IOException {
         return askForDetails(node, member).stream().findFirst();
     }
 
     /**
-     * Returns the instances that a node has seen end in the last hour, oldest first, without their
-     * metadata. The times are those of the node's clock.
+     * Returns the instances that a node has seen stop, crash or deregister in the last hour, oldest
+     * first, without their metadata. The times are those of the node's clock.
      */
     public List<EndedInstance> endedInstances(Address node) throws IOException {
         Packet answer = askMember(node, new Message.EndedRequest()).last();
@@ -236,7 +247,8 @@ public final class NodeClient {
         try (Socket socket = new Socket()) {
             socket.setSoTimeout(TIMEOUT_MILLIS);
             socket.connect(new InetSocketAddress(node.inet(), node.port()), TIMEOUT_MILLIS);
-            // The answer must echo this random generation, which prevents replay attacks.
+            // Use a random number as the generation in this client's node id. The answer must echo
+            // it, which prevents replay attacks.
             long generation = random.nextLong(1, NodeId.MAX_GENERATION);
             Address here = Address.of(socket.getLocalAddress(), socket.getLocalPort());
             send(socket, new NodeId(here, generation), request, key);
@@ -341,8 +353,9 @@ public final class NodeClient {
     }
 
     /**
-     * Creates a member from a node's answer. Flapping and the checks of dead instances are local to
-     * each node, so a read-only client has no information about them.
+     * Builds a {@link Member} from the status and metadata in a node's answer. The answer does not
+     * say whether a member is flapping, or may still be running although declared dead, so both
+     * flags are false.
      */
     private static Member member(Rumor.StatusRumor rumor, @Nullable NodeMetadata metadata) {
         return new Member(

@@ -68,7 +68,7 @@ public record BindConfig(
                 && (advertisedAddress.isBlank() || Address.of(advertisedAddress, 1).isLoopback());
     }
 
-    /** Returns the values by the names of their settings. */
+    /** Returns the settings as text, keyed by names such as {@code bind.address}. */
     SortedMap<String, String> toMap() {
         return SettingChecks.toMap(
                 "bind",

@@ -42,8 +42,8 @@ public record DisseminationConfig(
     }
 
     /**
-     * Sets the delay before the first round, which batches rumors into one packet. 0 to 1 s.
-     * Default 15 ms.
+     * Sets how long a new update waits before it is first gossiped, so that several updates can
+     * share a packet. 0 to 1 s. Default 15 ms.
      */
     public DisseminationConfig withEagerDelay(Duration eagerDelay) {
         return new DisseminationConfig(
@@ -51,8 +51,8 @@ public record DisseminationConfig(
     }
 
     /**
-     * Sets the time between later rounds. Rounds stop when no rumors are queued. 10 ms to 10 s.
-     * Default 100 ms.
+     * Sets the time between two gossip rounds. Rounds stop when no rumors are queued. 10 ms to 10
+     * s. Default 100 ms.
      */
     public DisseminationConfig withInterval(Duration interval) {
         return new DisseminationConfig(
@@ -93,7 +93,7 @@ public record DisseminationConfig(
                 fanOut, eagerDelay, interval, extraCopies, packetBytes, mode, bytesPerSecond);
     }
 
-    /** Returns the values by the names of their settings. */
+    /** Returns the settings as text, keyed by names such as {@code dissemination.fan-out}. */
     SortedMap<String, String> toMap() {
         return SettingChecks.toMap(
                 "dissemination",

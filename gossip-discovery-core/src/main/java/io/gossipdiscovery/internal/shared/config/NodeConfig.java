@@ -105,7 +105,7 @@ public record NodeConfig(
 
     /**
      * Sets the nodes to contact when joining, each as {@code host:port}, {@code srv:name} or {@code
-     * file:path}. The node resolves them again and again. They may include its own address. Default
+     * file:path}. The node resolves them periodically. They may include its own address. Default
      * none.
      */
     public NodeConfig seeds(List<String> seeds) {
@@ -210,13 +210,16 @@ public record NodeConfig(
         return dissemination(change.apply(dissemination));
     }
 
-    /** Sets how the node joins and repairs its view. */
+    /** Sets how the node joins the cluster and synchronizes its member list with peers. */
     public NodeConfig sync(SyncConfig sync) {
         return new NodeConfig(
                 cluster, bind, seeds, labels, security, probe, suspicion, dissemination, sync);
     }
 
-    /** Changes how the node joins and repairs its view. The function gets the current settings. */
+    /**
+     * Changes how the node joins the cluster and synchronizes its member list with peers. The
+     * function gets the current settings.
+     */
     public NodeConfig sync(UnaryOperator<SyncConfig> change) {
         return sync(change.apply(sync));
     }

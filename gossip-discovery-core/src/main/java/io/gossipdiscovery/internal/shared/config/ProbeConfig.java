@@ -92,7 +92,7 @@ public record ProbeConfig(
         }
     }
 
-    /** Returns the values by the names of their settings. */
+    /** Returns the settings as text, keyed by names such as {@code probe.interval}. */
     SortedMap<String, String> toMap() {
         return SettingChecks.toMap(
                 "probe",

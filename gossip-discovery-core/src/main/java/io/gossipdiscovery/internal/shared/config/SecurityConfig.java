@@ -6,7 +6,8 @@ import java.util.Objects;
 import java.util.SortedMap;
 
 /**
- * Encryption of the packets between nodes. Its text contains no key, so it is safe to log.
+ * Encryption of the packets between nodes. The result of {@link #toString} contains no key, so it
+ * is safe to log.
  *
  * <p>The {@code with} methods describe each value. If one is not allowed, they throw an {@link
  * IllegalArgumentException} that names the setting.
@@ -30,7 +31,7 @@ public record SecurityConfig(SecurityMode mode, List<String> keys, String keyFil
 
     /**
      * Sets whether a node without a key may use addresses other than loopback. Default {@code
-     * AUTO}. {@code NONE} allows no key.
+     * AUTO}. {@code NONE} cannot be combined with a key.
      */
     public SecurityConfig withMode(SecurityMode mode) {
         return new SecurityConfig(mode, keys, keyFile);
@@ -59,7 +60,10 @@ public record SecurityConfig(SecurityMode mode, List<String> keys, String keyFil
         return !keys.isEmpty() || !keyFile.isBlank();
     }
 
-    /** Returns the values by the names of their settings. */
+    /**
+     * Returns the settings as text, keyed by names such as {@code security.mode}. Secrets are not
+     * included.
+     */
     SortedMap<String, String> toMap() {
         return SettingChecks.toMap("security", Map.of("mode", mode, "has-key", hasKey()));
     }

@@ -34,7 +34,10 @@ final class SettingChecks {
         return texts;
     }
 
-    /** Returns a duration as in {@code 1m30s}, and a constant in lower case. */
+    /**
+     * Formats a setting's value for display: durations look like {@code 1m30s}, and enum constants
+     * are in lower case.
+     */
     private static String toText(Object value) {
         if (value instanceof Duration) {
             return value.toString().substring("PT".length()).toLowerCase(Locale.ROOT);

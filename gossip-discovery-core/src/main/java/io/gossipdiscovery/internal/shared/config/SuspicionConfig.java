@@ -37,23 +37,27 @@ public record SuspicionConfig(
     }
 
     /**
-     * Sets the timeout after enough other nodes have confirmed the suspicion. It should cover a
-     * gossip round trip to the suspect and an ordinary JVM pause. 100 ms to 5 min. Default 2 s.
+     * Sets how long a suspect has to reply before it is declared dead, once enough other nodes have
+     * confirmed the suspicion. It should cover a gossip round trip to the suspect and an ordinary
+     * JVM pause. 100 ms to 5 min. Default 2 s.
      */
     public SuspicionConfig withMinimum(Duration minimum) {
         return new SuspicionConfig(
                 minimum, maximumFactor, confirmations, frozenTimeout, isolationTimeout, flapLimit);
     }
 
-    /** Sets the timeout without confirmations, as a multiple of the minimum. 1 to 20. Default 3. */
+    /**
+     * Sets how long a suspect has to reply if no other node confirms the suspicion, as a multiple
+     * of the {@linkplain #withMinimum minimum timeout}. 1 to 20. Default 3.
+     */
     public SuspicionConfig withMaximumFactor(int maximumFactor) {
         return new SuspicionConfig(
                 minimum, maximumFactor, confirmations, frozenTimeout, isolationTimeout, flapLimit);
     }
 
     /**
-     * Sets how many nodes, besides the first, must report the suspicion before the minimum applies.
-     * Small clusters need fewer. 0 to 16. Default 3.
+     * Sets how many nodes, besides the first, must report the suspicion before its timeout drops to
+     * the {@linkplain #withMinimum minimum}. Small clusters need fewer. 0 to 16. Default 3.
      */
     public SuspicionConfig withConfirmations(int confirmations) {
         return new SuspicionConfig(
@@ -98,7 +102,7 @@ public record SuspicionConfig(
                 "suspicion.frozen-timeout", frozenTimeout, minimum, Duration.ofHours(1));
     }
 
-    /** Returns the values by the names of their settings. */
+    /** Returns the settings as text, keyed by names such as {@code suspicion.minimum}. */
     SortedMap<String, String> toMap() {
         return SettingChecks.toMap(
                 "suspicion",

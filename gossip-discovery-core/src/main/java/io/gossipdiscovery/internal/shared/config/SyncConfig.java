@@ -35,8 +35,8 @@ public record SyncConfig(
     }
 
     /**
-     * Sets the time without new rumors before a node syncs with a peer whose view differs. It
-     * should exceed the time a rumor needs to spread. 10 ms to 1 min. Default 300 ms.
+     * Sets the time without new rumors before a node syncs with a peer whose member list differs.
+     * It should exceed the time a rumor needs to spread. 10 ms to 1 min. Default 300 ms.
      */
     public SyncConfig withQuiet(Duration quiet) {
         return new SyncConfig(quiet, interval, joinInterval, rejoinInterval, forgetAfter);
@@ -61,15 +61,16 @@ public record SyncConfig(
     }
 
     /**
-     * Sets how long dead members are remembered. For a second period of this length, any node at a
-     * dead member's address is assumed to belong to this cluster. After that, only the same process
-     * is recognized. 10 s to 7 days. Default 1 h.
+     * Sets how long dead members are remembered. Once a member is forgotten, this node keeps
+     * pinging its address in case the network was partitioned. For another period of this length it
+     * joins any node that answers there, and after that only the original process. 10 s to 7 days.
+     * Default 1 h.
      */
     public SyncConfig withForgetAfter(Duration forgetAfter) {
         return new SyncConfig(quiet, interval, joinInterval, rejoinInterval, forgetAfter);
     }
 
-    /** Returns the values by the names of their settings. */
+    /** Returns the settings as text, keyed by names such as {@code sync.interval}. */
     SortedMap<String, String> toMap() {
         return SettingChecks.toMap(
                 "sync",

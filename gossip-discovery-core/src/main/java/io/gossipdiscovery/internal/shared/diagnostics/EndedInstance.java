@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 import java.time.Instant;
 
 /**
- * An instance that no longer runs, as one node remembers it. Immutable.
+ * A node's record of a service instance that has stopped, crashed or been deregistered. Immutable.
  *
- * @param node the node that ran or held the instance. Another process may have its address now
+ * @param node the node that announced the instance. Another process may have its address now
  * @param instance what that node last announced
  * @param cause how the instance ended
  * @param at when it ended, or when the remembering node learned of that
@@ -25,30 +25,33 @@ public record EndedInstance(
         @Nullable FailureEvidence evidence) {
 
     /**
-     * Returns whether the instance ended without an orderly shutdown: its node died or was
-     * replaced, and the instance was not DRAINING.
+     * Returns whether the instance crashed, meaning that its node died or restarted without a
+     * graceful shutdown while the instance was not DRAINING.
      */
     public boolean isCrash() {
         return (cause == Cause.DIED || cause == Cause.REPLACED)
                 && instance.status() != InstanceStatus.DRAINING;
     }
 
-    /** How an instance ended. Later versions may add causes. */
+    /** The reason why an instance is no longer registered. Later versions may add causes. */
     public enum Cause {
         /**
-         * The application removed the instance, and its node kept running. Also the end of a held
-         * instance, whether it stopped or crashed.
+         * The instance was deregistered while its node kept running. If the node announced it on
+         * behalf of another process, that process may have either stopped or crashed.
          */
         DEREGISTERED,
         /** The node left the cluster in an orderly way. */
         LEFT,
         /** The node was declared dead. */
         DIED,
-        /** A new process took the node's address before its end was noticed, as after a crash. */
+        /**
+         * A new process started at the node's address before the old one was declared dead, as
+         * happens when it restarts quickly after a crash.
+         */
         REPLACED,
         /**
-         * The node disappeared while the observing node was paused, or the node that held the
-         * instance stopped and no other node took it over.
+         * The cause was not observed. Either the instance's node disappeared while this node was
+         * paused, or the instance was announced on its behalf by a node that has gone away.
          */
         UNKNOWN
     }

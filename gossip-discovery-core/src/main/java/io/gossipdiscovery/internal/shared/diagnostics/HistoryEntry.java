@@ -50,10 +50,14 @@ public record HistoryEntry(
         /** The member has failed and recovered too often, so it counts as flapping. */
         FLAPPING,
         /**
-         * The instance that the member registered first became DOWN, OUT_OF_SERVICE or UP again.
+         * The status of a member's service instance changed to DOWN or OUT_OF_SERVICE, or from one
+         * of those back to UP. Only the member's first instance is tracked.
          */
         STATUS,
-        /** This application ejected an instance, because it could not connect to it. */
+        /**
+         * This application stopped sending calls to an instance, because it could not connect to
+         * it.
+         */
         EJECTED,
         /**
          * This application began to send an instance fewer calls, because it fails or is slow.
@@ -84,7 +88,7 @@ public record HistoryEntry(
         this(at, kind, member, null, null, null);
     }
 
-    /** Returns a copy with other evidence. */
+    /** Returns a copy with the given failure evidence. */
     public HistoryEntry withEvidence(@Nullable FailureEvidence evidence) {
         return new HistoryEntry(at, kind, member, evidence, duration, detail);
     }
@@ -95,7 +99,7 @@ public record HistoryEntry(
         return new HistoryEntry(at, kind, member, evidence, length, detail);
     }
 
-    /** Returns a copy with another detail. */
+    /** Returns a copy with the given detail text. */
     public HistoryEntry withDetail(@Nullable String detail) {
         return new HistoryEntry(at, kind, member, evidence, duration, detail);
     }

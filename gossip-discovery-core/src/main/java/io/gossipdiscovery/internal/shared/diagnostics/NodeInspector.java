@@ -44,11 +44,12 @@ public interface NodeInspector extends Diagnostics {
     List<HistoryEntry> history();
 
     /**
-     * Returns the instances that ended in the last hour and do not run again: up to 400, oldest
-     * first. Together with the catalog, they name the services that existed in that hour. At the
-     * limit, the services with the most ended instances lose their oldest. A node that started
-     * later knows only the ends that it was told. After a crash in a service, the stop of an
-     * instance that never was UP is left out, so a failed restart does not hide the crash.
+     * Returns the instances that stopped, crashed or were deregistered in the last hour and have
+     * not come back, oldest first. Those from before this node started may be missing.
+     *
+     * <p>At most 400 are kept. At that limit, the service with the most entries loses its oldest
+     * one. If a service has crashed, a replacement instance that shuts down without ever becoming
+     * UP is not listed, so that the failed restart does not hide the crash.
      */
     List<EndedInstance> endedInstances();
 

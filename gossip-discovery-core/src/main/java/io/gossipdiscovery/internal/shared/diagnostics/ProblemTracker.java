@@ -29,8 +29,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Works out the one list of problems that the log, the cluster page, health, the meters and the
- * command line show. A running node has a tracker of its own, see {@link Diagnostics#problems}.
+ * Computes the list of current problems, which is shown in the log, the cluster page, the health
+ * indicator, the metrics and the command line. A running node has a tracker of its own, see {@link
+ * Diagnostics#problems}.
  *
  * <p>Restarts and rolling updates pass through states that look like a problem for a moment. So a
  * problem is listed only after it has lasted for 10 seconds, and stays listed until it has been
@@ -57,14 +58,15 @@ public final class ProblemTracker {
 
     private record Key(ProblemKind kind, String subject) {}
 
-    /** A problem that was found lately. */
+    /** A recently detected problem, and whether it has lasted long enough to be reported. */
     private static final class Tracked {
         Problem latest;
         boolean isListed;
 
         /**
-         * Debounces the problem. This time increases up to the settle time while the problem is
-         * present, and decreases while it is absent.
+         * A debounce counter that grows with the time for which the problem is present, and shrinks
+         * with the time for which it is absent. The problem is reported once this reaches {@link
+         * #SETTLE_NANOS}, and dropped when it falls to zero.
          */
         long weightNanos;
 
@@ -77,9 +79,9 @@ public final class ProblemTracker {
     public ProblemTracker() {}
 
     /**
-     * Returns what is wrong in a cluster at this moment, the worst first. This is for observers
-     * that make no calls and look only once, such as the command line, so it waits for nothing to
-     * settle.
+     * Returns the cluster's current problems, the most severe first. Unlike {@link #update}, this
+     * also reports problems that have only just appeared. It is meant for tools that look only
+     * once, such as the command line.
      */
     public static List<Problem> snapshot(Catalog catalog, List<Member> members) {
         return new ProblemTracker().find(catalog, members, 0).stream().sorted(WORST_FIRST).toList();
@@ -96,10 +98,10 @@ public final class ProblemTracker {
     }
 
     /**
-     * Looks at the present state, and returns the problems. Those that affect calls come first, and
-     * then the order is that of the kinds. Call it about once a second.
+     * Re-evaluates the cluster's state and returns the current problems. Those that affect calls
+     * come first, and each group is sorted by {@link ProblemKind}. Call this about once a second.
      *
-     * @param nowNanos the current time on the clock of the callers
+     * @param nowNanos the current time on the clock that the registered {@link Caller}s use
      */
     public synchronized List<Problem> update(Catalog catalog, List<Member> members, long nowNanos) {
         long elapsedNanos = nowNanos - updatedNanos;
@@ -171,8 +173,9 @@ public final class ProblemTracker {
     }
 
     /**
-     * Returns whether a service has only last-resort instances. Names with a site suffix are
-     * excluded, because the problem reported for that site already covers them.
+     * Returns whether calls to a service go only to instances that no responsive node confirms to
+     * be running. This is false for another site's service, such as {@code orders--west}, because
+     * the site's own problem report covers it.
      */
     private boolean hasOnlyLastResorts(Catalog catalog, String service) {
         List<CatalogEntry> called = router.route(catalog, service).entries();
@@ -195,7 +198,11 @@ public final class ProblemTracker {
                 "Calls go to the last known ones, as a last resort.");
     }
 
-    /** Returns the problem of a site. It affects calls if an active service is routed there. */
+    /**
+     * Returns a problem if the link to another site is down or degraded. The problem is marked as
+     * affecting calls if one of the recently called services in {@code active} is routed to that
+     * site.
+     */
     private Optional<Problem> impaired(Site site, Catalog catalog, Set<String> active) {
         boolean isLinked =
                 site.state() == SiteLink.State.LINKED || site.state() == SiteLink.State.EXPORT_ONLY;

@@ -10,21 +10,23 @@ import java.util.TreeMap;
 
 /**
  * The names and the metadata of an instance as a client sees them. Spring Cloud, Eureka and Consul
- * have no field for a site, so the site of an imported instance has to appear in these values.
- * Immutable.
+ * have no field for a site, so the site of an instance from another cluster is encoded in these
+ * values. Immutable.
  *
- * @param service ends in the site if the client has asked for a name such as {@code orders--west}
- * @param id ends in the site if the client has asked for the plain name, because two sites may use
- *     the same ids
- * @param metadata has the entry {@link #SITE}, and a zone that ends in the site, because a zone of
- *     another site is not the client's zone of the same name
+ * @param service the service name, with a site suffix if the client has asked for a name such as
+ *     {@code orders--west}
+ * @param id the instance id, with a site suffix if the client has asked for the plain name, because
+ *     two sites may use the same ids
+ * @param metadata the metadata with the entry {@link #SITE} added. The zone gets a site suffix, so
+ *     that it is not confused with a local zone of the same name
  */
 public record ClientView(String service, String id, Map<String, String> metadata) {
     /** Metadata key for the other site in which an instance runs. */
     public static final String SITE = "gossip.site";
 
     /**
-     * Returns the view of an instance. An instance of this site appears as it is.
+     * Returns the service name, id and metadata to show to a client. They are unchanged for an
+     * instance of the local site.
      *
      * @param askedName the name under which the client has found the instance
      */
@@ -43,7 +45,10 @@ public record ClientView(String service, String id, Map<String, String> metadata
                 Collections.unmodifiableMap(metadata));
     }
 
-    /** Replaces the id by its hash if the result would be longer than an id may be. */
+    /**
+     * Appends the site's name to an instance id. If the result would exceed the length limit, a
+     * hash of the id is used in place of the id.
+     */
     private static String idInSite(String id, String site) {
         String full = ServiceName.inSite(id, site);
         return Limits.utf8Length(full) <= Limits.NAME_BYTES

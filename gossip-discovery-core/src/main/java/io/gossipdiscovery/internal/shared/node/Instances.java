@@ -18,11 +18,12 @@ import java.util.function.Consumer;
  * instances, so that they need no copies of their own. All methods are thread-safe and do no I/O.
  */
 public final class Instances {
-    /** The number of instances that one node can hold for others. */
+    /** The maximum number of instances that one node can announce on behalf of other processes. */
     public static final int MAX_HELD = Limits.HELD_INSTANCES;
 
     /**
-     * The total {@linkplain #heldBytes size} at which a node holds no further instance, in bytes.
+     * The maximum total {@linkplain #heldBytes size}, in bytes, of the instances that one node
+     * announces on behalf of other processes.
      */
     public static final int MAX_HELD_BYTES = Limits.FULL_HELD_BYTES;
 
@@ -52,16 +53,16 @@ public final class Instances {
     }
 
     /**
-     * Returns how many bytes an instance counts against {@link #MAX_HELD_BYTES} when a node begins
-     * to hold it.
+     * Returns the encoded size of an instance that a node announces on behalf of another process.
+     * This size counts against {@link #MAX_HELD_BYTES}.
      */
     public static int heldBytes(Instance instance) {
         return MetadataCodec.size(new HeldInstance(instance, Holding.ELSEWHERE, 1, false));
     }
 
     /**
-     * Returns why a node would refuse to register or hold an instance because of its hosts, or
-     * empty if it would not.
+     * Returns the reason why a node would reject the instance's host or management address, for
+     * example because it is a loopback address. Returns empty if both are acceptable.
      *
      * @param node the address of that node
      */

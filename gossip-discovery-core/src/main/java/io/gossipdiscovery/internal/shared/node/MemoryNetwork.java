@@ -59,7 +59,10 @@ public final class MemoryNetwork implements NodeStarter {
         }
     }
 
-    /** Throws if the port is in use, or if the address is a wildcard. */
+    /**
+     * Binds a transport to an address of this network. Throws if the port is in use or the address
+     * is a wildcard.
+     */
     private synchronized Transport bind(EventLoopThread loop, InetAddress ip, int port)
             throws IOException {
         Address wanted = Address.of(ip, port != 0 ? port : FIRST_PORT);

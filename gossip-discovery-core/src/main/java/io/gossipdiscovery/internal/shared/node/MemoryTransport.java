@@ -55,7 +55,7 @@ final class MemoryTransport implements Transport {
     @Override
     public void open(TransportListener listener) {
         this.listener = listener;
-        early.forEach(this::arrive); // runs after the protocol has started
+        early.forEach(this::arrive); // deliver what arrived before open()
         early.clear();
     }
 

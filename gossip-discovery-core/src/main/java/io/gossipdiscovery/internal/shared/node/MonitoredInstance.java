@@ -19,19 +19,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * An instance that monitoring should check: one that runs, whatever its status, or one that has
- * crashed. If a crashed instance just left the list, no check would fail and nobody would be told.
+ * A service instance that monitoring tools should check. This includes instances that have crashed,
+ * because no check would fail and no alert would fire if they simply disappeared from the list.
  *
- * @param node the node that runs or holds the instance
+ * @param node the node that announces the instance
  * @param instance the instance as it was last announced
  * @param nodeStatus DEAD after a crash, SUSPECT if the node does not reply, otherwise ALIVE
- * @param isHeld whether the instance is another process than its node
+ * @param isHeld whether the node announces the instance on behalf of another process
  */
 public record MonitoredInstance(
         NodeId node, Instance instance, MemberStatus nodeStatus, boolean isHeld) {
     /**
-     * How long a crashed instance is listed if its service has a running one. Otherwise it is
-     * listed for as long as the node remembers it.
+     * How long a crashed instance stays listed for monitoring. If its service has no running
+     * instance left, the last one to crash stays listed for as long as the node's history has it.
      */
     static final Duration AFTER_CRASH = Duration.ofMinutes(15);
 
@@ -40,8 +40,8 @@ public record MonitoredInstance(
      * no I/O.
      */
     public static List<MonitoredInstance> list(GossipDiscovery node, Instant now) {
-        // Read the ended instances both before and after the members, so that a member that returns
-        // or crashes in between is not missed.
+        // Read the history of stopped instances both before and after the members, so that a member
+        // that returns or crashes in between is not missed.
         List<EndedInstance> ended = new ArrayList<>(NodeAccess.inspect(node).endedInstances());
         List<Member> members = node.members();
         Catalog catalog = node.catalog();
@@ -49,7 +49,10 @@ public record MonitoredInstance(
         return list(members, catalog, ended, now);
     }
 
-    /** Builds the list from the given state. The ended instances must be sorted oldest first. */
+    /**
+     * Returns the instances to monitor: the running ones from {@code members} and {@code catalog},
+     * followed by the crashed ones from {@code ended}, which must be sorted oldest first.
+     */
     static List<MonitoredInstance> list(
             List<Member> members, Catalog catalog, List<EndedInstance> ended, Instant now) {
         List<MonitoredInstance> all = running(members, catalog);
@@ -99,20 +102,23 @@ public record MonitoredInstance(
         return all;
     }
 
-    /** Returns whether the instance names the port of an actuator. */
+    /**
+     * Returns whether the instance's metadata has a {@code management.port} for Spring Boot
+     * Actuator.
+     */
     boolean hasActuator() {
         return instance.metadata().containsKey(PrometheusTargets.PORT);
     }
 
     /**
-     * Returns whether monitoring can expect to reach the instance by HTTP. A held instance without
-     * an actuator may be a database.
+     * Returns whether monitoring can expect the instance to serve HTTP. This is false for an
+     * external process without a management port, which might be a database, for example.
      */
     public boolean isCheckable() {
         return !isHeld || hasActuator();
     }
 
-    /** Returns whether the instance has ended without an orderly stop. */
+    /** Returns whether the instance has stopped without a graceful shutdown. */
     public boolean hasCrashed() {
         return nodeStatus == MemberStatus.DEAD;
     }

@@ -7,8 +7,8 @@ import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.shared.config.NodeConfig;
 
 /**
- * Starts nodes on a network. The starter uses a bean of this type if there is one, which is how
- * tests run without sockets.
+ * Starts nodes on a network. The Spring Boot starter uses a bean of this type if there is one,
+ * which is how tests run without sockets.
  */
 @FunctionalInterface
 public interface NodeStarter {

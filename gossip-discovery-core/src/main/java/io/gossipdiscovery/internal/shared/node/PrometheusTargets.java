@@ -55,7 +55,8 @@ public final class PrometheusTargets {
                     it.hasActuator() || it.isCheckable() && !withActuator.contains(it.node());
             String address = address(it.instance());
             boolean isSwitchedOff = "-1".equals(it.instance().metadata().get(PORT));
-            // A bridge's client must not hide the target of another service by naming its address.
+            // Deduplicate externally registered instances only within their own service. Otherwise,
+            // a client could suppress another service's target by registering the same address.
             String owner = it.isHeld() ? it.instance().service() : "";
             if (hasMetrics
                     && !isSwitchedOff

@@ -7,8 +7,8 @@ import io.gossipdiscovery.model.Address;
 import java.util.List;
 
 /**
- * Reads seeds as a node does. Each method throws an {@link IllegalArgumentException} if a text is
- * not a valid seed, and only {@link #lookUp} looks names up.
+ * Parses and resolves seeds by the same rules as a node. Each method throws an {@link
+ * IllegalArgumentException} for an invalid seed. Only {@link #lookUp} performs DNS lookups.
  */
 public final class SeedLists {
     private SeedLists() {}

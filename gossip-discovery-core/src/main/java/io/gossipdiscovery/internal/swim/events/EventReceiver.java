@@ -4,7 +4,7 @@ import io.gossipdiscovery.internal.shared.LruMap;
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
 import io.gossipdiscovery.internal.swim.membership.MemberChange;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
-import io.gossipdiscovery.internal.swim.membership.MemberState;
+import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Packet;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
@@ -22,8 +22,8 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>If a publisher dies or leaves, some members may miss its last events. Surviving members
  * therefore broadcast the last event number they got, in a {@link Message.PublisherEnded}. Such a
- * claim may be false. It has no effect while this node lists the publisher as live, and it never
- * keeps an event from being delivered.
+ * report may be wrong, so it has no effect while this node lists the publisher as live, and it
+ * never keeps an event from being delivered.
  */
 final class EventReceiver {
     /**
@@ -47,8 +47,9 @@ final class EventReceiver {
     private final Map<NodeId, Feed> feeds = new LruMap<>(MAX_PUBLISHERS);
 
     /**
-     * For each publisher that this node still considers live, the highest final event number that
-     * other members have reported.
+     * Maps a publisher that other members report as gone to the number of its last event. The
+     * report is kept here until this node also sees the publisher die or leave, and is then used to
+     * detect lost events.
      */
     private final Map<NodeId, Long> waitingClaims = new LruMap<>(MAX_PUBLISHERS);
 
@@ -78,7 +79,8 @@ final class EventReceiver {
             feeds.put(from, feed);
         }
         if (feed != null) {
-            // Earlier events were published before this node started, so they are not lost.
+            // Skip the events that were published before this node started, without reporting them
+            // as lost.
             feed.next = Math.max(feed.next, events.firstForReceiver());
             skipDropped(events, from, feed);
             long number = events.first();
@@ -100,12 +102,12 @@ final class EventReceiver {
     }
 
     /**
-     * Handles events from a sender that is no longer live. They are not delivered, because its
-     * final event number may already have been announced. If the sender has left, the events that
-     * it reports as dropped are still reported as lost.
+     * Handles events from a publisher that is not a live member. They are not delivered, because
+     * other members may already have been told which event was its last. If the sender has left,
+     * the events that it reports as dropped are still reported as lost.
      */
     private void handleLateEvents(NodeId from, Message.Events events) {
-        MemberState member = members.get(from.address());
+        TrackedMember member = members.get(from.address());
         boolean hasLeft =
                 member != null && member.id().equals(from) && member.status() == MemberStatus.LEFT;
         if (hasLeft
@@ -148,16 +150,16 @@ final class EventReceiver {
             return; // the publisher's last event predates this node's start
         }
         if (members.getLive(from) != null) {
-            waitingClaims.merge(
-                    // Keep the report in case the publisher turns out to have ended.
-                    from, ended.latest(), Math::max);
+            // Keep the report until this node also sees the publisher die or leave.
+            waitingClaims.merge(from, ended.latest(), Math::max);
         } else {
             acceptEnd(from, ended.latest());
         }
     }
 
     /**
-     * Reports the events of an ended publisher that this node has neither received nor reported.
+     * Notifies listeners of the events up to number {@code latest} that this node missed from a
+     * publisher that has died or left. Each loss is reported only once.
      */
     private void acceptEnd(NodeId from, long latest) {
         Feed feed = feeds.get(from);
@@ -221,8 +223,8 @@ final class EventReceiver {
     }
 
     /**
-     * Returns the age of this process, including the time in which its machine may have slept.
-     * Overestimating the age only causes older events to be delivered, whereas underestimating it
+     * Returns the uptime of this node, including any time for which its machine was suspended.
+     * Publishers use it to decide which events this node should have received, so too low a value
      * would hide lost events.
      */
     private long uptimeMillis() {

@@ -21,7 +21,7 @@ final class PublishedEventBuffer {
     private long latest;
     private long bytes;
 
-    /** Memory of all events that were ever added, including dropped ones. */
+    /** The total size in bytes of all events ever added, including those that have been dropped. */
     private long addedBytes;
 
     /**
@@ -59,7 +59,9 @@ final class PublishedEventBuffer {
         return ENTRY_BYTES + MessageCodec.maxBytes(item);
     }
 
-    /** Returns the memory of the stored events whose number is at least {@code first}, in bytes. */
+    /**
+     * Returns the total size of the stored events whose number is at least {@code first}, in bytes.
+     */
     long bytesFrom(long first) {
         Map.Entry<Long, Entry> found = entries.ceilingEntry(first);
         return found == null ? 0 : addedBytes - found.getValue().bytesBefore;

@@ -3,7 +3,7 @@ package io.gossipdiscovery.internal.swim.events;
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
 import io.gossipdiscovery.internal.swim.membership.MemberChange;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
-import io.gossipdiscovery.internal.swim.membership.MemberState;
+import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.MessageCodec;
 import io.gossipdiscovery.internal.swim.message.Packet;
@@ -25,14 +25,16 @@ import java.util.concurrent.TimeUnit;
  */
 public final class Publisher {
     /**
-     * Maximum {@link #backlogBytes}. At the limit, the caller must refuse new events. It is less
-     * than the memory for events, so that no event is dropped while a member is still fetching it.
+     * The maximum size of unacknowledged events, in bytes. The caller must reject new events that
+     * would exceed it. The limit is below the capacity of the {@link PublishedEventBuffer}, so that
+     * no event is evicted while a member is still fetching it.
      */
     public static final int MAX_BACKLOG_BYTES = PublishedEventBuffer.MAX_BYTES * 3 / 4;
 
     /**
-     * If a member confirms nothing in this many polls (about 5 s), it no longer counts for the
-     * backlog. So one frozen member cannot stop the events for all others.
+     * After this many acknowledgement requests without progress (about 5 s), a member is left out
+     * of {@link #backlogBytes}. Otherwise, one frozen member could fill the backlog and block all
+     * publishing.
      */
     private static final int MAX_POLLS_IN_BACKLOG = 6;
 
@@ -97,7 +99,10 @@ public final class Publisher {
         return number;
     }
 
-    /** Tells all members that events are lost, as if this node had dropped one. */
+    /**
+     * Makes all members report lost events to their applications, by publishing a dummy event and
+     * discarding it before it is sent.
+     */
     public void announceLoss() {
         publish(new Message.Published("lost", new byte[0]));
         events.dropAll(context.timers().elapsedNanos());
@@ -109,7 +114,8 @@ public final class Publisher {
     }
 
     /**
-     * Returns the memory of the events that members are still fetching, in bytes.
+     * Returns the size in bytes of the published events that some responsive member has yet to
+     * acknowledge.
      *
      * @param expectsMembers whether further members are expected, which will need all events
      */
@@ -137,8 +143,8 @@ public final class Publisher {
     }
 
     /**
-     * Abandons the unconfirmed events because this node is leaving, and notifies both the members
-     * that lack them and the listeners.
+     * Discards the unacknowledged events because this node is leaving. The members that lack them
+     * are told that they have missed events, and the local listeners are notified.
      */
     public void giveUp() {
         List<NodeId> behind = unconfirmedMembers();
@@ -164,7 +170,8 @@ public final class Publisher {
         Member after = change.after();
         if (change.member() == members.self()) {
             if (before != null && after != null && !before.id().equals(after.id())) {
-                // Members see a new publisher after a generation change.
+                // This node has taken a new id, so members treat it as a new publisher. Drop the
+                // old events and start delivery afresh.
                 events.dropAll(context.timers().elapsedNanos());
                 resetReceivers();
                 startRoundWithin(0);
@@ -221,7 +228,7 @@ public final class Publisher {
     private void round() {
         int packets = 0;
         long nextRoundNanos = Long.MAX_VALUE;
-        for (MemberState member : members.live()) {
+        for (TrackedMember member : members.live()) {
             Receiver receiver = receivers.get(member.id());
             if (receiver == null || receiver.next > events.latest()) {
                 continue; // nothing to send to this member
@@ -247,7 +254,7 @@ public final class Publisher {
     }
 
     /** Asks a member which events it has received, so that missing ones can be resent. */
-    private void poll(MemberState to, Receiver receiver) {
+    private void poll(TrackedMember to, Receiver receiver) {
         receiver.polls++;
         receiver.isPolled = true;
         boolean triesOther = receiver.polls % 2 == 0; // alternate: UDP or TCP may be blocked
@@ -256,7 +263,7 @@ public final class Publisher {
     }
 
     /** Sends the next events to a member. Requests a confirmation unless one is pending. */
-    private void sendNext(MemberState to, Receiver receiver) {
+    private void sendNext(TrackedMember to, Receiver receiver) {
         boolean mustConfirm = !receiver.isWaiting();
         long first = Math.max(receiver.sent + 1, events.oldest());
         boolean isTcp = receiver.usesTcp || events.latest() - first >= MAX_BY_UDP;
@@ -269,7 +276,7 @@ public final class Publisher {
 
     private void send(
             boolean isTcp,
-            MemberState to,
+            TrackedMember to,
             Receiver receiver,
             long first,
             boolean mustConfirm,

@@ -3,7 +3,7 @@ package io.gossipdiscovery.internal.swim.events;
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
 import io.gossipdiscovery.internal.swim.membership.MemberChange;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
-import io.gossipdiscovery.internal.swim.membership.MemberState;
+import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.MessageCodec;
 import io.gossipdiscovery.internal.swim.message.Packet;
@@ -23,7 +23,7 @@ import java.util.Set;
 
 /**
  * Carries questions and their answers between applications. Resends each question of this node
- * until all recipients have answered or ended, or it times out. Passes incoming questions to the
+ * until all recipients have answered or stopped, or it times out. Passes incoming questions to the
  * local application and sends its answers back.
  */
 public final class QuestionExchange {
@@ -103,11 +103,12 @@ public final class QuestionExchange {
     }
 
     /**
-     * Returns whether a process has left, was replaced, or refuses connections. A member that is
-     * dead only because it does not reply may still return in time.
+     * Returns whether a node has definitely stopped: it has left, has restarted, or refuses
+     * connections. A node that was declared dead only for not replying does not count, because it
+     * may still answer.
      */
     private boolean hasEnded(NodeId id) {
-        MemberState member = members.get(id.address());
+        TrackedMember member = members.get(id.address());
         return member != null
                 && (member.id().generation() > id.generation()
                         || member.id().equals(id) && member.hasEnded());

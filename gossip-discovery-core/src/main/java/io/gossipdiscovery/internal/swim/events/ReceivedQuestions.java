@@ -13,8 +13,8 @@ import java.util.Map;
 
 /**
  * Remembers the questions of other nodes and their answers, so that a repeated question does not
- * run twice. If a question must be forgotten, all unknown questions of its asker up to that
- * sequence number are refused from then on.
+ * run twice. Once a question is evicted to save memory, unknown questions from the same node with
+ * the same or a lower sequence number are ignored, because they might be duplicates.
  */
 final class ReceivedQuestions {
     /** Maximum memory for questions and answers. Above it, the oldest questions are forgotten. */

@@ -4,9 +4,9 @@ import io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence;
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
 import io.gossipdiscovery.internal.swim.membership.MemberChange;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
-import io.gossipdiscovery.internal.swim.membership.MemberState;
 import io.gossipdiscovery.internal.swim.membership.Membership;
 import io.gossipdiscovery.internal.swim.membership.Suspicion;
+import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Packet;
 import io.gossipdiscovery.internal.swim.message.Rumor;
@@ -99,7 +99,7 @@ public final class FailureDetector {
                     .forEach(prober::probe);
         }
         for (int i = 0; i < (isSearching ? SEARCH_PROBES : 1); i++) {
-            MemberState member = probeOrder.next();
+            TrackedMember member = probeOrder.next();
             if (member != null) {
                 prober.probe(member);
             }
@@ -124,7 +124,8 @@ public final class FailureDetector {
     }
 
     /** Schedules the timeout of a new suspicion, or reschedules it after a further report. */
-    private void suspicionChanged(MemberState suspect, Suspicion suspicion, Rumor.Suspect report) {
+    private void suspicionChanged(
+            TrackedMember suspect, Suspicion suspicion, Rumor.Suspect report) {
         boolean isOurs = report.reporter().equals(members.self().id());
         if (isOurs && suspicion.reporterCount() == 1) {
             suspicion.stretch(localHealth.stretchFactor());
@@ -152,14 +153,14 @@ public final class FailureDetector {
     }
 
     /** Resends a suspicion that nobody has confirmed or refuted, in case it was lost. */
-    private void repeat(MemberState suspect, Suspicion suspicion) {
+    private void repeat(TrackedMember suspect, Suspicion suspicion) {
         if (suspect.suspicion() == suspicion && suspicion.reporterCount() == 1 && !isIsolated()) {
             members.sample(REPEAT_RECEIVERS, member -> member.status() == MemberStatus.ALIVE)
                     .forEach(member -> sender.sendSuspicions(TransportKind.UDP, member.id()));
         }
     }
 
-    private void decideIn(long delayNanos, MemberState suspect, Suspicion suspicion) {
+    private void decideIn(long delayNanos, TrackedMember suspect, Suspicion suspicion) {
         context.timers().set(suspicion.timer, delayNanos, () -> decide(suspect, suspicion));
     }
 
@@ -167,7 +168,7 @@ public final class FailureDetector {
      * Called when a suspect has not shown in time that it is alive. Declares it dead if this node's
      * own probe of it has failed. Otherwise, probes it and decides again later.
      */
-    private void decide(MemberState suspect, Suspicion suspicion) {
+    private void decide(TrackedMember suspect, Suspicion suspicion) {
         if (membership.localMember().isLeaving()) {
             return;
         }
@@ -206,7 +207,7 @@ public final class FailureDetector {
      * dead. To avoid a flood of probes, only about {@link #VERIFIERS} random nodes probe the
      * suspect.
      */
-    private void verifyRefusal(MemberState suspect, Suspicion suspicion) {
+    private void verifyRefusal(TrackedMember suspect, Suspicion suspicion) {
         if (suspect.contact().hasAcceptedTcp
                 && !suspicion.isRefusedReporter(members.self().id())
                 && context.random().nextInt(members.clusterSize()) < VERIFIERS) {
@@ -218,7 +219,7 @@ public final class FailureDetector {
     public void handle(Packet packet) {
         Message message = packet.message();
         if (message instanceof Message.Ack ack) {
-            MemberState member = members.getLive(packet.sender());
+            TrackedMember member = members.getLive(packet.sender());
             if (member != null && packet.transport() == TransportKind.TCP) {
                 member.contact().hasAcceptedTcp = true; // a TCP ack means that a TCP ping arrived
                 tcpCheck.handleAck(ack.sequence());
@@ -238,10 +239,11 @@ public final class FailureDetector {
     }
 
     /**
-     * Measures a round trip. After a late reply, pings again to tell a slow member from one that
-     * was only paused. Otherwise, its next pause would be noticed late.
+     * Records the round-trip time of an ack. If the ack was late, pings the member again for a
+     * fresh measurement. Otherwise, a single pause would leave the member with a long timeout and
+     * delay the detection of its next failure.
      */
-    private void measure(MemberState member, Message.Ack ack) {
+    private void measure(TrackedMember member, Message.Ack ack) {
         if (sender.roundTrips().ackReceived(member.id(), ack.sequence())) {
             sender.pingWithoutProbe(member, false);
         }
@@ -257,7 +259,7 @@ public final class FailureDetector {
 
     /** Probes a member now, for example because a call to it failed. */
     public void checkNow(Address address) {
-        MemberState member = members.get(address);
+        TrackedMember member = members.get(address);
         if (member == members.self()) {
             prober.askForPing();
         } else if (member != null && member.isLive()) {

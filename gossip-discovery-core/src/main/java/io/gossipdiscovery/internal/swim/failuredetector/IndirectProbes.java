@@ -48,7 +48,8 @@ final class IndirectProbes {
         }
         long sequence = context.random().nextLong();
         requests.put(sequence, new Request(packet.sender(), asked.sequence()));
-        // The nack must arrive before the requester's own timeout. A later reply is passed on, too.
+        // Send the nack at 80 % of the probe timeout, so that it arrives before the requester gives
+        // up. Keep the request for longer, so that a late ack is still forwarded.
         long timeoutNanos = context.config().probe().timeout().toNanos();
         context.timers().schedule(timeoutNanos * 4 / 5, () -> sendNack(sequence));
         context.timers().schedule(longestProbeNanos(), () -> requests.remove(sequence));

@@ -3,7 +3,7 @@ package io.gossipdiscovery.internal.swim.failuredetector;
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
 import io.gossipdiscovery.internal.swim.membership.MemberChange;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
-import io.gossipdiscovery.internal.swim.membership.MemberState;
+import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.internal.swim.runtime.Timers.Timer;
@@ -34,12 +34,12 @@ final class Lifelines {
      * During a burst of joins, choosing which members to monitor is delayed further, by this time
      * multiplied by the cluster size.
      */
-    private static final long GROWTH_DELAY_NANOS = 10_000_000L;
+    private static final long JOIN_BURST_DELAY_NANOS = 10_000_000L;
 
     /**
      * Maximum time to wait for a burst of joins to end before choosing which members to monitor.
      */
-    private static final long MAX_GROWTH_NANOS = 30_000_000_000L;
+    private static final long MAX_JOIN_BURST_WAIT_NANOS = 30_000_000_000L;
 
     /**
      * Delay before reopening a broken TCP connection that was kept open to detect crashes. A change
@@ -82,7 +82,8 @@ final class Lifelines {
             return;
         }
         if (change.member() == members.self() && !members.self().isLive()) {
-            // Tell the watchers that this node is leaving, so that they do not probe it.
+            // Tell the members that monitor this node by TCP that it is leaving, so that they do
+            // not take the closed connection for a crash.
             neighbours(false).forEach(watcher -> sender.sendOwnStatus(watcher.id()));
             return;
         }
@@ -90,9 +91,9 @@ final class Lifelines {
             firstChangeNanos = context.now();
             updateIn(UPDATE_DELAY_NANOS);
         }
-        boolean mayWait = context.now() - firstChangeNanos < MAX_GROWTH_NANOS;
+        boolean mayWait = context.now() - firstChangeNanos < MAX_JOIN_BURST_WAIT_NANOS;
         if (members.join().isGrowing() && change.before() == null && mayWait) {
-            updateIn(2 * UPDATE_DELAY_NANOS + GROWTH_DELAY_NANOS * members.clusterSize());
+            updateIn(2 * UPDATE_DELAY_NANOS + JOIN_BURST_DELAY_NANOS * members.clusterSize());
         }
     }
 
@@ -101,15 +102,15 @@ final class Lifelines {
     }
 
     private void update() {
-        List<MemberState> neighbours = members.self().isLive() ? neighbours(true) : List.of();
+        List<TrackedMember> neighbours = members.self().isLive() ? neighbours(true) : List.of();
         for (NodeId target : List.copyOf(open.values())) {
-            MemberState member = members.getLive(target);
+            TrackedMember member = members.getLive(target);
             if (member == null || !neighbours.contains(member)) {
                 open.remove(target.address());
                 sender.closeLifeline(target);
             }
         }
-        for (MemberState member : neighbours) {
+        for (TrackedMember member : neighbours) {
             if (open.putIfAbsent(member.address(), member.id()) == null) {
                 member.contact().traffic(TransportKind.TCP).unansweredNanos = context.now();
                 sender.openLifeline(member.id());
@@ -122,7 +123,7 @@ final class Lifelines {
         NodeId target = open.remove(to);
         if (target != null) {
             context.timers().schedule(REOPEN_DELAY_NANOS, this::update);
-            MemberState member = members.getLive(target);
+            TrackedMember member = members.getLive(target);
             if (member != null) {
                 prober.probeWithTcp(member);
             }
@@ -135,16 +136,16 @@ final class Lifelines {
      *
      * @param isAfter true for the members that this node watches, false for those that watch it
      */
-    private List<MemberState> neighbours(boolean isAfter) {
+    private List<TrackedMember> neighbours(boolean isAfter) {
         long own = members.self().ringPosition();
-        Comparator<MemberState> byDistance =
+        Comparator<TrackedMember> byDistance =
                 Comparator.comparingLong(
                         member -> {
                             long distance = member.ringPosition() - own;
                             // Adding MIN_VALUE sorts the distances as unsigned numbers.
                             return (isAfter ? distance : -distance) + Long.MIN_VALUE;
                         });
-        List<MemberState> nearest = new ArrayList<>();
+        List<TrackedMember> nearest = new ArrayList<>();
         while (nearest.size() < Math.min(count, members.live().size())) {
             members.live().stream()
                     .filter(member -> !nearest.contains(member))

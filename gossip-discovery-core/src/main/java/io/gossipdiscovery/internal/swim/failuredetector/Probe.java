@@ -3,7 +3,7 @@ package io.gossipdiscovery.internal.swim.failuredetector;
 import io.gossipdiscovery.internal.shared.diagnostics.Explanation.ReplyPath;
 import io.gossipdiscovery.internal.shared.diagnostics.Explanation.TcpAnswer;
 import io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence;
-import io.gossipdiscovery.internal.swim.membership.MemberState;
+import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.message.Packet;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult;
@@ -21,7 +21,7 @@ import java.util.Set;
 
 /** The state of one running probe. */
 final class Probe {
-    final MemberState member;
+    final TrackedMember member;
 
     /**
      * The member's id when the probe began. A restart changes the id, so comparing this with the
@@ -33,7 +33,7 @@ final class Probe {
     final long startNanos;
 
     /** Members that were asked to ping the target and have not answered this node. */
-    final Set<MemberState> silentHelpers = new LinkedHashSet<>();
+    final Set<TrackedMember> silentHelpers = new LinkedHashSet<>();
 
     /** Members that pinged the target on this node's behalf and got no reply. */
     final Set<NodeId> nacks = new LinkedHashSet<>();
@@ -55,7 +55,7 @@ final class Probe {
      */
     final Timer refusalTimer = new Timer();
 
-    Probe(MemberState member, long sequence, long startNanos) {
+    Probe(TrackedMember member, long sequence, long startNanos) {
         this.member = member;
         this.target = member.id();
         this.sequence = sequence;

@@ -2,7 +2,7 @@ package io.gossipdiscovery.internal.swim.failuredetector;
 
 import io.gossipdiscovery.internal.swim.membership.MemberChange;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
-import io.gossipdiscovery.internal.swim.membership.MemberState;
+import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +24,7 @@ final class ProbeOrder {
 
     private final MemberList members;
     private final RandomGenerator random;
-    private final List<MemberState> round = new ArrayList<>();
+    private final List<TrackedMember> round = new ArrayList<>();
     private int next;
 
     ProbeOrder(MemberList members, RandomGenerator random) {
@@ -37,7 +37,7 @@ final class ProbeOrder {
      * are still to be probed in the current pass.
      */
     void memberChanged(MemberChange change) {
-        MemberState member = change.member();
+        TrackedMember member = change.member();
         if (!change.isArrivalOrDeparture() || !member.isLive() || member == members.self()) {
             return;
         }
@@ -50,12 +50,12 @@ final class ProbeOrder {
     }
 
     /** Returns the next live member, or null if there is none. */
-    @Nullable MemberState next() {
+    @Nullable TrackedMember next() {
         for (int left = round.size() - next + members.live().size(); left > 0; left--) {
             if (next == round.size()) {
                 startRound();
             }
-            MemberState member = round.get(next++);
+            TrackedMember member = round.get(next++);
             if (members.getLive(member.id()) == member) {
                 return member;
             }

@@ -5,8 +5,8 @@ import io.gossipdiscovery.internal.shared.diagnostics.Explanation.TcpAnswer;
 import io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence;
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
-import io.gossipdiscovery.internal.swim.membership.MemberState;
 import io.gossipdiscovery.internal.swim.membership.Membership;
+import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Packet;
 import io.gossipdiscovery.internal.swim.message.Rumor;
@@ -52,7 +52,10 @@ final class Prober {
      */
     private static final int NEEDED_ANSWERS = 2;
 
-    /** Number of probe intervals that {@link #isRefusalCredible} looks back. */
+    /**
+     * Number of past probe intervals whose results {@link #isRefusalCredible} considers when
+     * deciding whether refused connections indicate a crash or a firewall.
+     */
     private static final int RECENT_INTERVALS = 2;
 
     private final SwimContext context;
@@ -87,7 +90,7 @@ final class Prober {
     }
 
     /** Probes a member now, unless a probe of this member is running. */
-    void probe(MemberState member) {
+    void probe(TrackedMember member) {
         if (!membership.localMember().isLeaving() && !byTarget.containsKey(member.id())) {
             Probe probe = new Probe(member, context.random().nextLong(), context.now());
             bySequence.put(probe.sequence, probe);
@@ -97,7 +100,7 @@ final class Prober {
     }
 
     /** Probes a member by UDP and TCP at once, so that a refused connection reveals a crash. */
-    void probeWithTcp(MemberState member) {
+    void probeWithTcp(TrackedMember member) {
         probe(member);
         Probe probe = byTarget.get(member.id());
         if (probe != null && context.now() - probe.tcpSentNanos >= minRefusalWaitNanos()) {
@@ -132,10 +135,10 @@ final class Prober {
     }
 
     /**
-     * Returns how long to wait for the reply to a ping. It is longer than the setting if this node
-     * is unhealthy or busy, or if replies take long. The longest of these counts.
+     * Returns how long to wait for the reply to a ping. The configured timeout is extended if this
+     * node is unhealthy or busy, or if measured round trips are slow.
      */
-    long timeoutNanos(MemberState member) {
+    long timeoutNanos(TrackedMember member) {
         long ownNanos =
                 Math.max(
                         localHealth.stretch(config.timeout().toNanos()),
@@ -156,7 +159,7 @@ final class Prober {
 
     /** Asks some peers to ping this node, which shows whether they can reach its address. */
     void askForPing() {
-        for (MemberState helper :
+        for (TrackedMember helper :
                 members.sample(
                         Math.max(1, config.helpers()), it -> it.status() == MemberStatus.ALIVE)) {
             sender.send(
@@ -167,7 +170,7 @@ final class Prober {
     }
 
     private void askHelpers(Probe probe) {
-        for (MemberState helper :
+        for (TrackedMember helper :
                 members.sample(
                         config.helpers(),
                         member ->
@@ -191,7 +194,8 @@ final class Prober {
         NodeId self = members.self().id();
         membership.merge(
                 new Rumor.Suspect(probe.target, probe.member.incarnation(), self, evidence), true);
-        // FROZEN counts too: to a node that receives nothing on its port, all others look frozen.
+        // A target that seems FROZEN also suggests that this node may be cut off. If this node's
+        // inbound traffic is blocked, every peer accepts its connections but seems not to reply.
         boolean isUnanswered = evidence != FailureEvidence.CONNECTION_REFUSED;
         if (isUnanswered && mayBeOwnFault(probe)) {
             isolation.probeFailed();
@@ -265,7 +269,7 @@ final class Prober {
     }
 
     void tcpAccepted(Address address) {
-        MemberState member = members.get(address);
+        TrackedMember member = members.get(address);
         if (member == null) {
             return;
         }
@@ -281,7 +285,7 @@ final class Prober {
      * process accepted a connection earlier and now does not answer by UDP.
      */
     void tcpRefused(Address address) {
-        MemberState member = members.get(address);
+        TrackedMember member = members.get(address);
         Probe probe = member == null ? null : byTarget.get(member.id());
         if (probe == null
                 || !probe.member.contact().hasAcceptedTcp
@@ -290,7 +294,8 @@ final class Prober {
         }
         probe.tcp = TcpAnswer.REFUSED;
         probe.member.contact().refusedNanos = context.now();
-        // A UDP reply should come within twice the time that the refusal took.
+        // Wait for a UDP reply before assuming a crash. The time that the TCP refusal took
+        // estimates the round trip, so allow at least twice that.
         boolean wasTried = probe.tcpSentNanos != Timers.NEVER;
         long roundTripNanos = wasTried ? context.now() - probe.tcpSentNanos : 0;
         waitForUdpReply(
@@ -330,7 +335,7 @@ final class Prober {
         long sinceNanos = context.now() - RECENT_INTERVALS * config.interval().toNanos();
         int refusals = 0;
         int answers = 0;
-        for (MemberState member : members.all()) {
+        for (TrackedMember member : members.all()) {
             refusals += member.contact().refusedNanos >= sinceNanos ? 1 : 0;
             answers += member.contact().answeredNanos >= sinceNanos ? 1 : 0;
         }

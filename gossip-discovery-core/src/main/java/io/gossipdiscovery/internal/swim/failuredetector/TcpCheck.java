@@ -1,8 +1,8 @@
 package io.gossipdiscovery.internal.swim.failuredetector;
 
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
-import io.gossipdiscovery.internal.swim.membership.MemberState;
 import io.gossipdiscovery.internal.swim.membership.Membership;
+import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.internal.swim.runtime.Timers;
@@ -23,17 +23,21 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>A check is a ping by TCP that is larger than one segment, together with a ping by UDP. If only
  * the UDP ping is answered several times in a row, this node announces the problem, and keeps
- * checking that member until it answers or ends.
+ * checking that member until it answers by TCP, dies or leaves.
  *
  * <p>There is a check only if this node has sent a large packet by TCP, or if a ping by TCP is
- * unanswered, such as the first packet of a lifeline. So a healthy node that is idle sends nothing.
+ * unanswered, such as the one that opens a connection of {@link Lifelines}. So a healthy node that
+ * is idle sends nothing.
  */
 final class TcpCheck {
 
     /** The time between two checks, which is also the time that a member has to answer. */
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /** The problem is announced after this many failed checks in a row. */
+    /**
+     * After this many consecutive failed checks, this node reports {@link ProblemKind#TCP_BLOCKED}
+     * to the cluster.
+     */
     private static final int FAILURES = 3;
 
     private final SwimContext context;
@@ -46,7 +50,7 @@ final class TcpCheck {
     private long sequence;
     private int failures;
 
-    /** When the present interval began. */
+    /** When {@link #advance} last started a check or looked for a member to check. */
     private long startedNanos = Timers.NEVER;
 
     TcpCheck(SwimContext context, Membership membership, PacketSender sender) {
@@ -63,7 +67,7 @@ final class TcpCheck {
         if (context.now() - startedNanos < INTERVAL_NANOS) {
             return;
         }
-        MemberState member = target == null ? null : membership.members().getLive(target);
+        TrackedMember member = target == null ? null : membership.members().getLive(target);
         if (member != null) {
             countFailure(member);
         }
@@ -86,7 +90,7 @@ final class TcpCheck {
      * Counts a failed TCP check, unless the UDP ping was unanswered too. In that case the member is
      * frozen or cut off, which says nothing about TCP.
      */
-    private void countFailure(MemberState member) {
+    private void countFailure(TrackedMember member) {
         if (member.contact().traffic(TransportKind.UDP).receivedNanos >= startedNanos
                 && ++failures == FAILURES) {
             announce(
@@ -97,10 +101,10 @@ final class TcpCheck {
         }
     }
 
-    private @Nullable MemberState nextTarget() {
+    private @Nullable TrackedMember nextTarget() {
 
         Address recipient = sender.takeLargeTcpRecipient();
-        for (MemberState member : membership.members().live()) {
+        for (TrackedMember member : membership.members().live()) {
             long unansweredNanos = member.contact().traffic(TransportKind.TCP).unansweredNanos;
             boolean isUnanswered =
                     unansweredNanos != Timers.NEVER

@@ -6,7 +6,7 @@ import io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence;
 import io.gossipdiscovery.internal.swim.membership.JoinProgress;
 import io.gossipdiscovery.internal.swim.membership.MemberChange;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
-import io.gossipdiscovery.internal.swim.membership.MemberState;
+import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.RumorCodec;
@@ -32,7 +32,7 @@ import java.util.List;
  */
 public final class Gossiper {
     /**
-     * Up to this many peers, a node sends news about itself directly to all of them. In a larger
+     * Up to this many peers, a node sends updates about itself directly to all of them. In a larger
      * cluster, it tells only some peers, and gossip reaches the rest.
      */
     static final int MAX_DIRECT = 128;
@@ -72,11 +72,11 @@ public final class Gossiper {
             return;
         }
         boolean isSelf = change.member() == members.self();
-        // Until this node has joined, news goes to a few members only, so that nodes that start
-        // together do not flood each other.
+        // Until this node has joined, it only gossips its updates instead of sending them directly
+        // to all members, so that nodes that start together do not flood each other.
         boolean hasJoined = members.join().state() == JoinProgress.State.JOINED;
         if (members.join().isGrowing() && isArrival(change) && !(isSelf && hasJoined)) {
-            return; // new members spread by sync, which sends far fewer copies than gossip
+            return; // in a burst of joins, syncs spread new members more cheaply than gossip
         }
         if (isSelf && change.cause() instanceof Rumor.Left left) {
             leave(left);
@@ -101,7 +101,10 @@ public final class Gossiper {
         }
     }
 
-    /** Returns a delta in place of the metadata, if that is too large for a UDP packet. */
+    /**
+     * Returns only the changes since the member's previous metadata version if the full metadata is
+     * too large for a UDP packet and a delta is available. Otherwise, returns the full metadata.
+     */
     private Rumor.MetadataRumor onlyChanges(Rumor.Metadata metadata, MemberChange change) {
         NodeMetadata before =
                 change.before() == null ? null : change.before().metadata().orElse(null);
@@ -146,7 +149,7 @@ public final class Gossiper {
      */
     private void announce(Rumor news) {
         boolean isComplete = members.live().size() <= MAX_DIRECT;
-        List<MemberState> receivers =
+        List<TrackedMember> receivers =
                 members.sample(isComplete ? MAX_DIRECT : MAX_DIRECT / 2, any -> true);
         Message message = isComplete ? new Message.Announcement() : new Message.Gossip();
         send(receivers, message, news);
@@ -156,14 +159,17 @@ public final class Gossiper {
         }
     }
 
-    private void send(List<MemberState> receivers, Message message, Rumor news) {
+    private void send(List<TrackedMember> receivers, Message message, Rumor news) {
         List<byte[]> rumors = List.of(RumorCodec.encode(news));
-        for (MemberState member : receivers) {
+        for (TrackedMember member : receivers) {
             sender.sendRumors(TransportKind.UDP, member.id(), message, rumors, 1);
         }
     }
 
-    /** In pull mode, starts asking for rumors if the view hash of a peer differs. */
+    /**
+     * Compares a peer's member list hash with this node's. In pull mode, a difference makes this
+     * node start requesting updates from peers.
+     */
     public void peerHashReceived(long viewHash) {
         hasDifferentView = viewHash != members.viewHash();
         if (hasDifferentView && config.mode() == DisseminationMode.PULL && !isLeaving) {
@@ -176,12 +182,12 @@ public final class Gossiper {
         round.cancel();
         sender.queue().clear();
         sender.queue().add(left); // also piggyback the leave message on replies
-        List<MemberState> receivers = members.sample(MAX_DIRECT, any -> true);
+        List<TrackedMember> receivers = members.sample(MAX_DIRECT, any -> true);
         context.timers().schedule(0, () -> leaveRound(receivers, 0));
     }
 
     /** Sends the leave message directly to the next batch of members, as gossip may miss some. */
-    private void leaveRound(List<MemberState> receivers, int round) {
+    private void leaveRound(List<TrackedMember> receivers, int round) {
         if (round == LEAVE_ROUNDS || receivers.isEmpty()) {
             context.listeners().notify(l -> l.leaveCompleted());
             return;
@@ -211,7 +217,7 @@ public final class Gossiper {
         startRoundWithin(config.interval().toNanos());
         boolean isPullOnly = config.mode() == DisseminationMode.PULL;
         boolean mustPull = config.mode() != DisseminationMode.PUSH;
-        for (MemberState member : members.sample(isPullOnly ? 1 : config.fanOut(), any -> true)) {
+        for (TrackedMember member : members.sample(isPullOnly ? 1 : config.fanOut(), any -> true)) {
             if (mustPull) {
                 Message pull = new Message.Pull(members.viewHash());
                 sender.send(TransportKind.UDP, member.id(), pull); // carries rumors, too

@@ -2,7 +2,7 @@ package io.gossipdiscovery.internal.swim.gossip;
 
 import io.gossipdiscovery.internal.shared.config.DisseminationConfig;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
-import io.gossipdiscovery.internal.swim.membership.MemberState;
+import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Packet;
 import io.gossipdiscovery.internal.swim.message.PacketWriter;
@@ -33,10 +33,16 @@ public final class PacketSender {
     /** Bytes reserved in each UDP packet for headers and fixed-size fields. */
     private static final int MAX_OVERHEAD_BYTES = 200;
 
-    /** A TCP packet above this size may need a full segment, which a wrong MTU would drop. */
+    /**
+     * A TCP packet above this size, in bytes, may be lost on a path with a misconfigured MTU. Its
+     * recipient is recorded, so that {@code TcpCheck} can test that path.
+     */
     private static final int LARGE_TCP_BYTES = 1000;
 
-    /** The padding of a large ping, in bytes. It fills more than one segment of Ethernet. */
+    /**
+     * The number of padding bytes that {@link #sendLargePing} adds, so that the ping is larger than
+     * one Ethernet frame and reveals MTU problems.
+     */
     private static final int PADDING_BYTES = 2000;
 
     private final SwimContext context;
@@ -69,7 +75,7 @@ public final class PacketSender {
         this.byteLimit = new TokenBucket(context.timers(), bytes, bytes, bytes);
     }
 
-    /** How long the replies to the pings of this node take. */
+    /** Returns the tracker of the round-trip times of this node's pings. */
     public RoundTrips roundTrips() {
         return roundTrips;
     }
@@ -105,7 +111,7 @@ public final class PacketSender {
     }
 
     private long heldVersion(NodeId owner) {
-        MemberState member = members.get(owner.address());
+        TrackedMember member = members.get(owner.address());
         return member != null && member.id().equals(owner) ? member.metadataVersion() : 0;
     }
 
@@ -157,8 +163,9 @@ public final class PacketSender {
     }
 
     /**
-     * Pings a process that is no longer in the member list. Another process at its address only
-     * replies that it has replaced it, and learns nothing about this cluster.
+     * Pings a node that was removed from the member list, in case it is still running. The ping is
+     * addressed to that exact process, so a different process at the same address is not drawn into
+     * this cluster.
      */
     public void pingFormerMember(NodeId to) {
         pingUnknown(TransportKind.UDP, to.address(), to.generation());
@@ -198,12 +205,12 @@ public final class PacketSender {
     }
 
     /**
-     * Pings a member to learn its view hash, and which version of this node's metadata it holds. A
-     * missing reply raises no suspicion.
+     * Pings a member to learn its member list hash, and which version of this node's metadata it
+     * holds. A missing reply raises no suspicion.
      *
      * @param includeMetadata whether to attach the latest metadata, in case the member lacks it
      */
-    public void pingWithoutProbe(MemberState member, boolean includeMetadata) {
+    public void pingWithoutProbe(TrackedMember member, boolean includeMetadata) {
         Message.Ping ping = ping(member.id(), context.random().nextLong());
         roundTrips.pingSent(member.id(), ping.sequence());
         udp.begin(header(member.id()), ping);
@@ -241,7 +248,8 @@ public final class PacketSender {
     }
 
     /**
-     * Sends a ping by TCP that is padded with copies of this node's status, which change nothing.
+     * Sends a padded ping by TCP, to test whether large packets reach the member. The padding
+     * consists of harmless copies of this node's status.
      */
     public void sendLargePing(NodeId to, long sequence) {
         byte[] status = RumorCodec.encode(members.self().statusRumor(context.now()));
@@ -252,7 +260,10 @@ public final class PacketSender {
         largeTcpRecipient = earlier;
     }
 
-    /** Returns where the latest large TCP packet went since the last call, or null if none did. */
+    /**
+     * Returns and clears the recipient of the latest large TCP packet. Returns null if no such
+     * packet was sent since the previous call.
+     */
     public @Nullable Address takeLargeTcpRecipient() {
         Address recipient = largeTcpRecipient;
         largeTcpRecipient = null;
@@ -348,7 +359,7 @@ public final class PacketSender {
      *
      * @param target the receiver, or null if it is not a known member
      */
-    private void addRumors(PacketWriter packet, @Nullable MemberState target) {
+    private void addRumors(PacketWriter packet, @Nullable TrackedMember target) {
         boolean isIncluded = addStatusOfTarget(packet, target);
         if (target != null && target.isLive()) {
             int copies = (int) Math.ceil(Math.log(members.clusterSize())) + config.extraCopies();
@@ -363,7 +374,7 @@ public final class PacketSender {
      * If this node knows the packet's recipient as suspect, dead or left, adds that status to the
      * packet so that the recipient can refute it. Returns whether the status was added.
      */
-    private boolean addStatusOfTarget(PacketWriter packet, @Nullable MemberState target) {
+    private boolean addStatusOfTarget(PacketWriter packet, @Nullable TrackedMember target) {
         if (target == null || target.status() == MemberStatus.ALIVE) {
             return false;
         }

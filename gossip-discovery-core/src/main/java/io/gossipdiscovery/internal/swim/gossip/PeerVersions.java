@@ -2,7 +2,7 @@ package io.gossipdiscovery.internal.swim.gossip;
 
 import io.gossipdiscovery.internal.shared.LruMap;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
-import io.gossipdiscovery.internal.swim.membership.MemberState;
+import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.message.Packet;
 import io.gossipdiscovery.internal.swim.message.WireVersions;
 import io.gossipdiscovery.model.NodeId;
@@ -48,7 +48,7 @@ final class PeerVersions {
      */
     int versionFor(NodeId peer) {
         WireVersions spoken = senders.get(peer);
-        MemberState member = members.get(peer.address());
+        TrackedMember member = members.get(peer.address());
         if (spoken == null && member != null && member.id().equals(peer)) {
             spoken = member.wireVersions();
         }

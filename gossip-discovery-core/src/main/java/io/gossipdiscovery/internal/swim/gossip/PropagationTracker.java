@@ -1,8 +1,8 @@
 package io.gossipdiscovery.internal.swim.gossip;
 
 import io.gossipdiscovery.internal.swim.membership.MemberList;
-import io.gossipdiscovery.internal.swim.membership.MemberState;
 import io.gossipdiscovery.internal.swim.membership.Membership;
+import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Packet;
 import io.gossipdiscovery.internal.swim.message.Rumor;
@@ -133,8 +133,8 @@ public final class PropagationTracker {
     }
 
     /**
-     * Records which version of this node's metadata a member has. If its view hash equals this
-     * node's, it must have the latest version.
+     * Records which version of this node's metadata a member has. If its member list hash equals
+     * this node's, it must have the latest version.
      */
     private void heldVersionReceived(NodeId member, long version, long viewHash) {
         boolean isEqualView = viewHash == members.viewHash();
@@ -165,7 +165,8 @@ public final class PropagationTracker {
             return;
         }
         startRoundIn(ROUND_NANOS);
-        // Members cannot hold a version that the rate limit still delays.
+        // Ask only for a metadata version that has been published. A newer one may still be delayed
+        // by the rate limit, so no member can have it yet.
         long version =
                 Math.min(
                         waits.stream().mapToLong(Wait::neededVersion).max().orElse(0),
@@ -173,23 +174,23 @@ public final class PropagationTracker {
         int share = members.live().size() / ROUNDS_FOR_ALL;
         members.live().stream()
                 .filter(member -> holder(member.id()).version < version)
-                .filter(this::isInTurn)
+                .filter(this::isPingDue)
                 .sorted(Comparator.comparingInt(member -> holder(member.id()).pings))
                 .limit(Math.max(MIN_PINGS, Math.min(share, MAX_PINGS)))
                 .forEach(this::ask);
     }
 
-    private void ask(MemberState member) {
+    private void ask(TrackedMember member) {
         Holder holder = holder(member.id());
-        // Announce large metadata from the second ping on. Otherwise, all members would fetch it
-        // from this node instead of from each other.
+        // If the metadata is too large for UDP, do not mention it in the first ping. Otherwise, all
+        // members would fetch it from this node at once, instead of from each other.
         boolean isSmall = members.self().metadataBytes() <= sender.udpRoom();
         sender.pingWithoutProbe(member, holder.pings > 0 || isSmall);
         holder.pings++;
         holder.askedNanos = context.now();
     }
 
-    private boolean isInTurn(MemberState member) {
+    private boolean isPingDue(TrackedMember member) {
         Holder holder = holder(member.id());
         int backoff = Math.min(Math.max(0, holder.pings - PROMPT_PINGS), MAX_BACKOFF);
         long pauseNanos = context.config().probe().timeout().toNanos() / 2 << backoff;
@@ -219,7 +220,7 @@ public final class PropagationTracker {
     private Visibility visibility(Wait wait) {
         clearAfterNewGeneration();
         int seen = 0;
-        for (MemberState member : members.live()) {
+        for (TrackedMember member : members.live()) {
             Holder holder = holders.get(member.id());
             seen += holder != null && holder.version >= wait.neededVersion() ? 1 : 0;
         }
@@ -252,7 +253,8 @@ public final class PropagationTracker {
 
         /**
          * Returns the metadata version that members must have for this wait to end. Never exceeds
-         * this node's latest version, because a delayed update may have been withdrawn.
+         * this node's latest version, because a delayed update may have been reverted before it was
+         * sent.
          */
         private long neededVersion() {
             return Math.min(version, membership.localMember().latestVersion());

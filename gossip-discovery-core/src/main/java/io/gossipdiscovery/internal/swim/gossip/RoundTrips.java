@@ -2,8 +2,8 @@ package io.gossipdiscovery.internal.swim.gossip;
 
 import io.gossipdiscovery.internal.shared.LruMap;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
-import io.gossipdiscovery.internal.swim.membership.MemberState;
 import io.gossipdiscovery.internal.swim.membership.PeerObservations;
+import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.model.NodeId;
 
@@ -34,10 +34,16 @@ public final class RoundTrips {
      */
     private static final int RECENT_MEMBERS = 8;
 
-    /** This many of the slowest recent members do not count for the estimate. */
+    /**
+     * The number of slowest round-trip samples that are discarded as outliers when estimating the
+     * typical timeout.
+     */
     private static final int IGNORED_SLOWEST = 2;
 
-    /** If this many members in a row answer slowly, all members are expected to be as slow. */
+    /**
+     * If this many members in a row answer slowly, the network is assumed to be slow, and the
+     * timeouts for all members are extended.
+     */
     private static final int SLOW_IN_A_ROW = 4;
 
     private final SwimContext context;
@@ -63,13 +69,14 @@ public final class RoundTrips {
     }
 
     /**
-     * Measures an ack that came by UDP. Ignores it unless it comes from the pinged member.
+     * Records the round-trip time of a UDP ack. An ack that does not come from the pinged member
+     * itself is ignored.
      *
      * @return whether the ack came too late, and has lengthened the wait for this member
      */
     public boolean ackReceived(NodeId from, long sequence) {
         Pending ping = pending.get(sequence);
-        MemberState member = members.getLive(from);
+        TrackedMember member = members.getLive(from);
         if (ping == null || member == null || !ping.target.equals(from)) {
             return false;
         }
@@ -94,7 +101,7 @@ public final class RoundTrips {
     /**
      * Returns how long to wait for a reply of a member: {@code minNanos}, or more if it is slow.
      */
-    public long timeoutNanos(MemberState member, long minNanos) {
+    public long timeoutNanos(TrackedMember member, long minNanos) {
         long nanos = member.contact().roundTripNanos;
         return nanos == PeerObservations.NOT_MEASURED
                 ? typicalTimeoutNanos(minNanos)
@@ -113,7 +120,10 @@ public final class RoundTrips {
                 : timeoutFor(sorted[sorted.length - 1 - ignored], minNanos);
     }
 
-    /** Returns the time that even the fastest of the latest replies took. */
+    /**
+     * Returns the shortest of the last {@link #SLOW_IN_A_ROW} round-trip times, as an estimate of
+     * the delay that affects all members. Returns 0 if there are fewer samples.
+     */
     private long commonDelayNanos() {
         return recent.size() < SLOW_IN_A_ROW
                 ? 0

@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Marks members as flapping, and removes the marks when their time ends. Each node does this for
- * itself. The marks are not gossiped, and only routing acts on them.
+ * Flags a member as flapping if it repeatedly fails and returns, and clears the flag once it has
+ * been stable for a while. The flag is local to this node and is not gossiped. It only makes
+ * routing prefer other instances.
  */
 final class FlapDetector {
     private final SwimContext context;
@@ -25,12 +26,12 @@ final class FlapDetector {
     }
 
     /** Updates the flap history of a member to which a rumor is about to be applied. */
-    void beforeStatusChange(MemberState member, Rumor.StatusRumor rumor) {
+    void beforeStatusChange(TrackedMember member, Rumor.StatusRumor rumor) {
         if (rumor.status() == MemberStatus.LEFT) {
             clearFlapHistory(member);
         } else if (rumor.status() == MemberStatus.DEAD) {
-            // Stop the expiry timer, because only uptime counts as evidence that the member is
-            // stable.
+            // Do not let the flap count expire while the member is dead, because only uptime shows
+            // that it is stable.
             cancelFlapExpiry(member);
         } else if (isComeback(member, rumor)) {
             recordReturn(member);
@@ -40,7 +41,7 @@ final class FlapDetector {
     /**
      * Clears the flap history if the process at this address now runs entirely different services.
      */
-    void afterMetadataChange(MemberState member) {
+    void afterMetadataChange(TrackedMember member) {
         FlapHistory history = member.flapHistory;
         if (history != null) {
             List<String> services = servicesOf(member);
@@ -50,7 +51,7 @@ final class FlapDetector {
         }
     }
 
-    private boolean isComeback(MemberState member, Rumor.StatusRumor rumor) {
+    private boolean isComeback(TrackedMember member, Rumor.StatusRumor rumor) {
         boolean isRestart = rumor.about().generation() > member.id.generation();
         Suspicion suspicion = member.suspicion;
         boolean endsPause =
@@ -60,7 +61,7 @@ final class FlapDetector {
         return member.status == MemberStatus.DEAD || isRestart && member.isLive() || endsPause;
     }
 
-    private void recordReturn(MemberState member) {
+    private void recordReturn(TrackedMember member) {
         int limit = context.config().suspicion().flapLimit();
         if (limit == 0 || isOnThisMachine(member.address())) {
             return;
@@ -80,7 +81,7 @@ final class FlapDetector {
         member.flapHistory = new FlapHistory(returns, limit, services, end);
     }
 
-    private static List<String> servicesOf(MemberState member) {
+    private static List<String> servicesOf(TrackedMember member) {
         NodeMetadata metadata = member.metadata();
         return metadata == null
                 ? List.of()
@@ -90,16 +91,16 @@ final class FlapDetector {
                         .toList();
     }
 
-    private void expireFlapHistory(MemberState member) {
+    private void expireFlapHistory(TrackedMember member) {
         members.update(member, null, false, () -> member.flapHistory = null);
     }
 
-    private void clearFlapHistory(MemberState member) {
+    private void clearFlapHistory(TrackedMember member) {
         cancelFlapExpiry(member);
         member.flapHistory = null;
     }
 
-    void cancelFlapExpiry(MemberState member) {
+    void cancelFlapExpiry(TrackedMember member) {
         if (member.flapHistory != null) {
             member.flapHistory.end().cancel();
         }

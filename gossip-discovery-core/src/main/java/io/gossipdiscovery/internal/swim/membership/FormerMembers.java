@@ -13,10 +13,10 @@ import java.util.Map;
  * The members that were removed from the member list without having left. They may still be running
  * behind a network partition, so this node keeps trying to reach them.
  *
- * <p>Time alone never removes an entry, because it may be the last way to the other side. However,
- * another cluster may get the address of a former member. After {@code SyncConfig.forgetAfter},
- * this node therefore looks only for the very process that it knew, and no longer for any node at
- * its address.
+ * <p>Entries do not expire, because they may be the only way to find the other side of the
+ * partition again. However, another cluster may get the address of a former member. After {@code
+ * SyncConfig.forgetAfter}, this node therefore looks only for the very process that it knew, and no
+ * longer for any node at its address.
  */
 public final class FormerMembers {
     /** Maximum number of former members. At the limit, the oldest one is dropped. */
@@ -36,7 +36,7 @@ public final class FormerMembers {
         byAddress.put(member.address(), new Entry(member, context.now()));
     }
 
-    /** Removes the former member at an address at which another process was found. */
+    /** Forgets the former member at an address, because a node has been found there. */
     public void remove(Address address) {
         byAddress.remove(address);
     }

@@ -11,9 +11,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Decides whether the hosts of an instance lead to the same machine for the node that announces it
- * and for the node that uses it. Otherwise, whoever registers an instance could make callers call
- * their own machine, or the metadata service of their cloud.
+ * Rejects instances whose host, such as a loopback or link-local address, would mean a different
+ * machine to the caller than to the node that announces the instance. Otherwise, whoever registers
+ * an instance could make callers call their own machine, or the metadata service of their cloud.
  *
  * <p>{@link Instance} checks the syntax of its values, and this class checks what depends on the
  * two nodes. Every instance passes both checks, whether it comes from a member, from the
@@ -29,20 +29,30 @@ public record InstanceHostValidator(Address owner, Address here) {
                     "(?i)((.*\\.)?localhost|localhost[46]?(\\.localdomain[46]?)?|ip(6|v6)-(localhost|loopback))\\.?");
 
     /**
-     * Finds the host of a URL, with or without brackets. The path may be anything. A backslash may
-     * not come before it, because clients disagree about its meaning.
+     * Matches an HTTP URL and captures its host: group 1 for a bracketed IPv6 address, and group 2
+     * otherwise. Backslashes before the path are rejected, because HTTP clients parse them
+     * differently.
      */
     private static final Pattern URL =
             Pattern.compile(
                     "(?i)https?://(?:[^/?#@\\\\]*@)?(?:\\[([^]]+)]|([^/?#@:\\\\]+))(?::\\d*)?(?:[/?#].*)?");
 
-    /** A container id that has only digits. It is too large to be read as an IPv4 address. */
+    /**
+     * Matches a 12-character container id that happens to consist only of digits. It is allowed as
+     * a host name, because the number is too large to be parsed as an IPv4 address.
+     */
     private static final Pattern CONTAINER_ID = Pattern.compile("[1-9]\\d{11}");
 
-    /** A path without a host. Two slashes would begin a host. */
+    /**
+     * Matches a URL that is only an absolute path. A leading {@code //} or {@code /\} is rejected,
+     * because clients would read what follows as a host.
+     */
     private static final Pattern PATH = Pattern.compile("/(?![/\\\\]).*");
 
-    /** The broadcast address, and the metadata service of AWS for IPv6, which is not link-local. */
+    /**
+     * Forbidden addresses that the general rules do not catch: the broadcast address, and the IPv6
+     * address of the AWS metadata service.
+     */
     private static final List<Address> SPECIAL =
             List.of(Address.of("255.255.255.255", 1), Address.of("fd00:ec2::254", 1));
 
@@ -86,8 +96,8 @@ public record InstanceHostValidator(Address owner, Address here) {
     }
 
     /**
-     * Validates a host name directly, because some clients accept names that {@link java.net.URI}
-     * rejects, such as those of containers.
+     * Validates the host name of a URL. Underscores and all-digit container ids are allowed,
+     * although {@link java.net.URI} rejects them, because container names often have these forms.
      */
     private boolean allowsName(String name) {
         return CONTAINER_ID.matcher(name).matches() || allows(name.replace('_', 'x'));
@@ -106,8 +116,8 @@ public record InstanceHostValidator(Address owner, Address here) {
         if (!UrlParts.isHost(host)) {
             return false;
         }
-        // Only loopback addresses prove that both nodes share a machine, because the owner can
-        // advertise any other IP address.
+        // Assume that both nodes share a machine only if both use loopback addresses. Equal IP
+        // addresses would prove nothing, because a remote node can advertise any address.
         boolean isSameMachine = here.isLoopback() && owner.isLoopback();
         Address ip;
         try {
@@ -120,10 +130,11 @@ public record InstanceHostValidator(Address owner, Address here) {
         }
         if (ip.inet().isLinkLocalAddress()) {
             // A link-local host is allowed only if the cluster itself uses link-local addresses and
-            // the host is the owner's.
+            // the host is the announcing node's own address.
             return here.inet().isLinkLocalAddress() && ip.equals(owner);
         }
-        // 0.0.0.0/8 means "this network". ::/96 contains :: and an obsolete form of IPv4 addresses.
+        // Treat 0.0.0.0/8 and ::/96 like loopback, because they contain addresses that reach the
+        // caller's own machine.
         boolean isZero = ip.isV4() ? ip.ip()[0] == 0 : ip.high() == 0 && ip.low() >>> 32 == 0;
         return !ip.inet().isMulticastAddress() && (isSameMachine || !(ip.isLoopback() || isZero));
     }

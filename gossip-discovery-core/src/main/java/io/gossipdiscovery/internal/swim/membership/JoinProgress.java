@@ -4,33 +4,36 @@ import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.internal.swim.runtime.Timers.Timer;
 
 /**
- * Knows how far this node has joined the cluster. No other class decides that.
+ * Tracks this node's progress in joining the cluster.
  *
- * <p>The node is in one {@link State}. In each state, its view (what it knows about the members)
- * can lack the newest members: see {@link #isGrowing} and {@link #isCatchingUp}.
+ * <p>The node is always in one {@link State}. In any state, its member list may still lack the
+ * newest members: see {@link #isGrowing} and {@link #isCatchingUp}.
  */
 public final class JoinProgress {
     /** The steps of a join. */
     public enum State {
         /** The node knows no other live member. */
         ALONE,
-        /** The node knows a live member, but its view has not matched a peer's yet. */
+        /** The node knows a live member, but its member list has not matched a peer's yet. */
         JOINING,
-        /** The node knows a live member, and its view has matched a peer's. */
+        /** The node knows a live member, and its member list has matched a peer's. */
         JOINED,
         /**
          * The node has forgotten all members, after a long pause or a fatal error. The application
-         * sees the old members until the view matches a peer's.
+         * sees the old members until the rebuilt member list matches a peer's.
          */
         REJOINING;
 
-        /** Returns whether the application sees another live member that the node knows now. */
+        /** Returns whether the node knows at least one other live member and is not rejoining. */
         public boolean hasPeer() {
             return this == JOINING || this == JOINED;
         }
     }
 
-    /** A node that has not joined this long after its start no longer expects to join soon. */
+    /**
+     * How long after startup the node waits for the cluster's member list. After this time, {@link
+     * #expectsMembers} returns false even if the node has not joined.
+     */
     private static final long MAX_JOIN_NANOS = 5_000_000_000L;
 
     /**
@@ -38,18 +41,21 @@ public final class JoinProgress {
      */
     private static final long MAX_REJOIN_NANOS = 60_000_000_000L;
 
-    /** Maximum number of pings with which a node that catches up asks a seed for its view hash. */
+    /**
+     * Maximum number of pings that a joining node sends to a seed, to compare member list hashes
+     * and discover members that it has missed.
+     */
     private static final int MAX_CATCH_UP_PINGS = 80;
 
     /**
-     * The number of catch-up pings that are still sent after the views have matched, to find nodes
-     * that joined slightly later.
+     * The number of further pings that a joining node sends to a seed after their member lists have
+     * matched, to discover nodes that joined slightly later.
      */
     private static final int LAST_CATCH_UP_PINGS = 8;
 
     private final SwimContext context;
     private final MemberList members;
-    private final JoinBurstDetector growth;
+    private final JoinBurstDetector joinBursts;
     private final Timer rejoinTimeout = new Timer();
     private boolean isRejoining;
     private boolean hasMatchedAPeer;
@@ -59,7 +65,7 @@ public final class JoinProgress {
     JoinProgress(SwimContext context, MemberList members) {
         this.context = context;
         this.members = members;
-        this.growth = new JoinBurstDetector(context.timers());
+        this.joinBursts = new JoinBurstDetector(context.timers());
     }
 
     public State state() {
@@ -85,8 +91,8 @@ public final class JoinProgress {
 
     /**
      * Returns whether this node has received a peer's member list. In a constantly changing
-     * cluster, the view hashes may not match for a long time, so after the first few seconds a
-     * completed sync is enough.
+     * cluster, the member list hashes may not match for a long time, so after the first few seconds
+     * a completed sync is enough.
      */
     public boolean hasViewOfPeer() {
         return hasMatchedAPeer || hasSynced && context.now() >= MAX_JOIN_NANOS;
@@ -102,7 +108,7 @@ public final class JoinProgress {
      * JoinBurstDetector}.
      */
     public boolean isGrowing() {
-        return growth.isGrowing();
+        return joinBursts.isGrowing();
     }
 
     /**
@@ -113,17 +119,26 @@ public final class JoinProgress {
         return catchUpPingsLeft > 0;
     }
 
-    /** Starts to catch up, or starts the count of pings again. */
+    /**
+     * Starts or extends the phase in which this node pings a seed to discover members that it has
+     * missed.
+     */
     public void startCatchUp() {
         catchUpPingsLeft = MAX_CATCH_UP_PINGS;
     }
 
-    /** Counts a ping that asks a seed for its view hash. */
+    /**
+     * Records that this node has pinged a seed to compare member lists, which uses up one of the
+     * {@link #MAX_CATCH_UP_PINGS}.
+     */
     public void catchUpPingSent() {
         catchUpPingsLeft--;
     }
 
-    /** Records that a live member has sent a view hash that equals this node's. */
+    /**
+     * Records that a peer's member list hash equals this node's, which completes joining or
+     * rejoining.
+     */
     public void viewMatched() {
         hasMatchedAPeer = true;
         catchUpPingsLeft = Math.min(catchUpPingsLeft, LAST_CATCH_UP_PINGS);
@@ -149,6 +164,6 @@ public final class JoinProgress {
 
     /** Records that the first metadata of a member has arrived. */
     void memberArrived() {
-        growth.memberArrived(members.clusterSize());
+        joinBursts.memberArrived(members.clusterSize());
     }
 }

@@ -53,7 +53,7 @@ public final class LocalMember {
 
     private final SwimContext context;
     private final MemberList members;
-    private final MemberState self;
+    private final TrackedMember self;
     private final TokenBucket changeLimit;
     private final OwnAddressMonitor reachability;
     private long sentNanos = Timers.NEVER;
@@ -65,8 +65,8 @@ public final class LocalMember {
     private final Timer pendingTimer = new Timer();
 
     /**
-     * A rumor about this node that will be refuted once the node has synchronized its member list,
-     * or null if there is none.
+     * A rumor that this node has failed, which will be refuted once the node has synchronized its
+     * member list, or null if there is none.
      */
     private Rumor.@Nullable StatusRumor unrefuted;
 
@@ -103,7 +103,8 @@ public final class LocalMember {
      * Replaces the service instances and links of this node. Changes are rate-limited: if they come
      * too fast, sending is delayed and only the latest one is sent.
      *
-     * @param held in {@link HeldInstance#ORDER}. The caller keeps them within their limits
+     * @param held the instances that this node announces for other processes, sorted by {@link
+     *     HeldInstance#ORDER}. The caller must enforce their size limits
      * @throws IllegalArgumentException if the node's own instances are too many or too large
      */
     public void setInstances(
@@ -112,9 +113,9 @@ public final class LocalMember {
     }
 
     /**
-     * Announces a problem of this node in place of the last one of its kind.
+     * Publishes a problem in this node's metadata, replacing any earlier problem of the same kind.
      *
-     * @param detail empty if the problem has ended
+     * @param detail a description of the problem, or empty to remove it
      */
     public void setProblem(ProblemKind kind, Optional<String> detail) {
         NodeMetadata latest = latest();
@@ -147,7 +148,8 @@ public final class LocalMember {
             pending = null;
             return;
         }
-        // This throws if the node's own part is too large.
+        // Encode only to validate the size. This throws if the labels, instances and links are too
+        // large.
         encode(new NodeMetadata(1, metadata().labels(), instances, List.of(), links));
         boolean isUrgent =
                 mustStopCalls(metadata().instances(), instances)
@@ -156,8 +158,9 @@ public final class LocalMember {
         int allowedDebt = isUrgent ? URGENT_CHANGE_BURST - CHANGE_BURST : 0;
         long waitNanos = changeLimit.waitNanos(1 - allowedDebt);
         if (!hasSameRecords) {
-            // Cap the delay. Held instances are independent processes, so frequent removals of some
-            // must not delay the updates of others.
+            // Cap the delay for changes to site links and to instances announced for other
+            // processes. Those processes are independent, so churn in some must not delay updates
+            // of the others.
             waitNanos = Math.min(waitNanos, Math.max(0, sentNanos + CHANGE_NANOS - context.now()));
         }
         pending = new NodeMetadata(1, metadata().labels(), instances, held, links, problems);
@@ -196,7 +199,7 @@ public final class LocalMember {
     /**
      * Refutes a rumor that this node is SUSPECT, DEAD or LEFT, unless nobody can reach it. If this
      * node has been {@linkplain RejoinHandler out of contact}, the refutation waits until this node
-     * has caught up.
+     * has synchronized its member list with a peer.
      */
     public void merge(Rumor.StatusRumor rumor) {
         if (rumor.about().generation() > self.id.generation()) {
@@ -212,8 +215,8 @@ public final class LocalMember {
         if (mustRefute && waiting == null && !reachability.mayRefute()) {
             return;
         }
-        // Handle a death rumor even if it is already refuted, because peers sent no events while
-        // they considered this node dead.
+        // If this node was declared dead, report lost application events even if the rumor is
+        // already refuted, because peers sent it no events while they considered it dead.
         if (rumor instanceof Rumor.Dead
                 && (mustRefute ? waiting == null : rumor.incarnation() > deadIncarnation)) {
             members.rejoinHandler().ended();
@@ -237,8 +240,9 @@ public final class LocalMember {
     }
 
     /**
-     * Handles a rumor about this node's own metadata. It is forged if it has a higher version, or
-     * the present version and another content. This node then publishes a still higher version.
+     * Handles a copy of this node's own metadata that a peer has sent. A copy with a higher
+     * version, or with the current version but different content, must be forged. This node then
+     * overrides it by publishing a still higher version.
      */
     public void merge(Rumor.Metadata rumor) {
         if (rumor.version() > self.metadataVersion()
@@ -261,7 +265,7 @@ public final class LocalMember {
         if (isLeaving() || !owner.equals(self.id)) {
             return;
         }
-        if (version < WireFormat.MAX_COUNTER / 2) { // leaves room for later changes
+        if (version < WireFormat.MAX_COUNTER / 2) { // far from the limit, so increment it
             write(withVersion(metadata(), version + 1));
         } else {
             startGeneration(self.id.generation());
@@ -294,8 +298,8 @@ public final class LocalMember {
     }
 
     /**
-     * Returns whether a node could still replace an id that has this generation by a higher one.
-     * Only forged ids are too close to {@link NodeId#MAX_GENERATION} for that.
+     * Returns whether a {@link NodeId#generation} is far enough below {@link NodeId#MAX_GENERATION}
+     * that a node could override it with a higher one. This is false only for forged ids.
      */
     static boolean canBeExceeded(long generation) {
         return generation <= NodeId.MAX_GENERATION - MAX_GENERATION_STEP;

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param mustGossip whether to gossip the cause
  */
 public record MemberChange(
-        MemberState member,
+        TrackedMember member,
         @Nullable Member before,
         @Nullable Member after,
         @Nullable Rumor cause,

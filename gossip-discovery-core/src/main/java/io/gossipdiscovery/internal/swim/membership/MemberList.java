@@ -31,12 +31,12 @@ public final class MemberList {
     private final RandomGenerator random;
     private final JoinProgress join;
     private final RejoinHandler rejoinHandler;
-    private final Map<Address, MemberState> byAddress = new LinkedHashMap<>();
-    private final List<MemberState> live = new ArrayList<>(); // without this node
+    private final Map<Address, TrackedMember> byAddress = new LinkedHashMap<>();
+    private final List<TrackedMember> live = new ArrayList<>(); // without this node
 
     private final FormerMembers former;
     private final Queue<MemberChange> changes = new ArrayDeque<>();
-    private final MemberState self;
+    private final TrackedMember self;
     private long viewHash;
 
     /**
@@ -51,25 +51,25 @@ public final class MemberList {
         this.random = context.random();
         this.join = new JoinProgress(context, this);
         this.rejoinHandler = new RejoinHandler(context, this);
-        this.self = new MemberState(self, MemberStatus.ALIVE, 1);
+        this.self = new TrackedMember(self, MemberStatus.ALIVE, 1);
     }
 
-    public MemberState self() {
+    public TrackedMember self() {
         return self;
     }
 
-    public @Nullable MemberState get(Address address) {
+    public @Nullable TrackedMember get(Address address) {
         return byAddress.get(address);
     }
 
     /** Returns the member if its id matches exactly and it is ALIVE or SUSPECT, else null. */
-    public @Nullable MemberState getLive(NodeId id) {
-        MemberState member = get(id.address());
+    public @Nullable TrackedMember getLive(NodeId id) {
+        TrackedMember member = get(id.address());
         return member != null && member.isLive() && member.id().equals(id) ? member : null;
     }
 
     /** All members, this node first, then in the order in which they became known. */
-    public Collection<MemberState> all() {
+    public Collection<TrackedMember> all() {
         return Collections.unmodifiableCollection(byAddress.values());
     }
 
@@ -81,13 +81,13 @@ public final class MemberList {
         return Collections.unmodifiableList(new ArrayList<>(snapshots));
     }
 
-    private void addSnapshot(MemberState member) {
+    private void addSnapshot(TrackedMember member) {
         member.snapshotIndex = snapshots.size();
         snapshots.add(member.snapshot());
     }
 
     /** All ALIVE and SUSPECT members except this node, in no particular order. */
-    public List<MemberState> live() {
+    public List<TrackedMember> live() {
         return Collections.unmodifiableList(live);
     }
 
@@ -101,7 +101,7 @@ public final class MemberList {
         return viewHash;
     }
 
-    /** How far this node has joined the cluster. */
+    /** Returns the tracker of this node's progress in joining the cluster. */
     public JoinProgress join() {
         return join;
     }
@@ -111,14 +111,17 @@ public final class MemberList {
         return rejoinHandler;
     }
 
-    /** The members that were removed from this list without having left. */
+    /**
+     * Returns the members that were removed from this list without leaving gracefully, and so may
+     * still be running behind a network partition.
+     */
     public FormerMembers former() {
         return former;
     }
 
     /** Returns up to {@code count} distinct live members that match, chosen at random. */
-    public List<MemberState> sample(int count, Predicate<MemberState> matches) {
-        List<MemberState> sample = new ArrayList<>(count);
+    public List<TrackedMember> sample(int count, Predicate<TrackedMember> matches) {
+        List<TrackedMember> sample = new ArrayList<>(count);
         // A partial Fisher-Yates shuffle in place.
         for (int i = 0; i < live.size() && sample.size() < count; i++) {
             swap(i, i + random.nextInt(live.size() - i));
@@ -138,7 +141,7 @@ public final class MemberList {
         return byAddress.size() >= CAPACITY;
     }
 
-    void add(MemberState member, Rumor cause, boolean mustGossip) {
+    void add(TrackedMember member, Rumor cause, boolean mustGossip) {
         if (byAddress.put(member.address(), member) != null) {
             snapshots.clear();
         } else if (!snapshots.isEmpty()) {
@@ -157,7 +160,7 @@ public final class MemberList {
      * @param mustGossip whether to pass that rumor on to other nodes
      * @param change the code that modifies {@code member}
      */
-    void update(MemberState member, @Nullable Rumor cause, boolean mustGossip, Runnable change) {
+    void update(TrackedMember member, @Nullable Rumor cause, boolean mustGossip, Runnable change) {
         Member before = member.snapshot();
         viewHash -= member.hash();
         change.run();
@@ -173,7 +176,7 @@ public final class MemberList {
         changes.add(new MemberChange(member, before, member.snapshot(), cause, mustGossip));
     }
 
-    void remove(MemberState member) {
+    void remove(TrackedMember member) {
         if (!byAddress.remove(member.address(), member)) {
             return;
         }
@@ -186,7 +189,7 @@ public final class MemberList {
         changes.add(new MemberChange(member, member.snapshot(), null, null, false));
     }
 
-    private void updateLive(MemberState member) {
+    private void updateLive(TrackedMember member) {
         if (!member.isLive()) {
             removeLive(member);
         } else if (member.liveIndex < 0 && member != self) {
@@ -195,7 +198,7 @@ public final class MemberList {
         }
     }
 
-    private void removeLive(MemberState member) {
+    private void removeLive(TrackedMember member) {
         if (member.liveIndex >= 0) {
             swap(member.liveIndex, live.size() - 1);
             live.remove(live.size() - 1);

@@ -33,7 +33,7 @@ public final class Membership {
     private final MemberList members;
     private final LocalMember localMember;
     private final MetadataLimit metadataLimit;
-    private final FlapDetector marks;
+    private final FlapDetector flapDetector;
     private long lastChangeNanos;
 
     public Membership(SwimContext context, NodeId self) {
@@ -42,7 +42,7 @@ public final class Membership {
         this.members = new MemberList(context, self);
         this.localMember = new LocalMember(context, members);
         this.metadataLimit = new MetadataLimit(context, members);
-        this.marks = new FlapDetector(context, members);
+        this.flapDetector = new FlapDetector(context, members);
     }
 
     public MemberList members() {
@@ -75,7 +75,7 @@ public final class Membership {
         if (isIrrefutable(received) && received.ageSeconds() >= IRREFUTABLE_SECONDS) {
             return; // the rumor has expired
         }
-        MemberState member = members.get(received.about().address());
+        TrackedMember member = members.get(received.about().address());
         if (member == null) {
             add(received, mustGossip);
             return;
@@ -98,7 +98,7 @@ public final class Membership {
      * Returns whether it is too early to believe a rumor that a member is dead. The member must
      * first be a suspect for a while, unless it has refused connections from two nodes.
      */
-    private boolean isTooEarly(Rumor.Dead dead, MemberState member) {
+    private boolean isTooEarly(Rumor.Dead dead, TrackedMember member) {
         return member.isLive()
                 && member.id.equals(dead.about())
                 && !isProven(dead, member)
@@ -109,7 +109,7 @@ public final class Membership {
      * Returns whether a DEAD rumor can be believed at once, because it names two different nodes
      * whose connections the member refused.
      */
-    private boolean isProven(Rumor.Dead dead, MemberState member) {
+    private boolean isProven(Rumor.Dead dead, TrackedMember member) {
         NodeId second = dead.secondReporter();
         return dead.evidence() == FailureEvidence.CONNECTION_REFUSED
                 && second != null
@@ -118,7 +118,7 @@ public final class Membership {
                 && isCredible(second, member);
     }
 
-    private boolean isCredible(NodeId reporter, MemberState member) {
+    private boolean isCredible(NodeId reporter, TrackedMember member) {
         if (reporter.address().equals(member.address())) {
             return false;
         }
@@ -135,7 +135,7 @@ public final class Membership {
             localMember.merge(rumor);
             return;
         }
-        MemberState known = members.get(rumor.about().address());
+        TrackedMember known = members.get(rumor.about().address());
         if (known != null && !known.isReplacedBy(rumor)) {
             return;
         }
@@ -146,7 +146,7 @@ public final class Membership {
             reject(rumor, DropReason.MALFORMED);
             return;
         }
-        MemberState member = findOrAdd(rumor.about());
+        TrackedMember member = findOrAdd(rumor.about());
         if (member == null) {
             return;
         }
@@ -159,7 +159,7 @@ public final class Membership {
                     mustGossip,
                     () -> {
                         member.setMetadata(metadata, rumor.content());
-                        marks.afterMetadataChange(member);
+                        flapDetector.afterMetadataChange(member);
                     });
         } else {
             reject(rumor, DropReason.METADATA_LIMIT);
@@ -167,9 +167,12 @@ public final class Membership {
         }
     }
 
-    /** Merges the changes of a member's metadata, if this node has the version before them. */
+    /**
+     * Applies a delta to a member's metadata. The delta is ignored if this node's copy is older
+     * than the version on which it is based.
+     */
     public void merge(Rumor.MetadataDelta delta, boolean mustGossip) {
-        MemberState member = members.get(delta.about().address());
+        TrackedMember member = members.get(delta.about().address());
         if (isAboutSelf(delta)) {
             localMember.merge(new Rumor.MetadataVersion(delta.about(), delta.version()));
         } else if (member != null && member.id.equals(delta.about())) {
@@ -189,8 +192,8 @@ public final class Membership {
      *
      * @return null if the member has restarted with a newer id, or if the member list is full
      */
-    public @Nullable MemberState findOrAdd(NodeId id) {
-        MemberState member = members.get(id.address());
+    public @Nullable TrackedMember findOrAdd(NodeId id) {
+        TrackedMember member = members.get(id.address());
         if (member == null || id.generation() > member.id.generation()) {
             merge(new Rumor.Alive(id, 0), false);
             member = members.get(id.address());
@@ -199,12 +202,12 @@ public final class Membership {
     }
 
     /** Declares a member dead based on this node's own probes. */
-    public void declareDead(MemberState member, FailureEvidence evidence) {
+    public void declareDead(TrackedMember member, FailureEvidence evidence) {
         declareDead(member, members.self().id(), evidence, null);
     }
 
     private void declareDead(
-            MemberState member,
+            TrackedMember member,
             NodeId reporter,
             FailureEvidence evidence,
             @Nullable NodeId secondReporter) {
@@ -219,7 +222,7 @@ public final class Membership {
      * Marks a suspect as unresponsive, so that callers prefer other instances. Does nothing if the
      * suspicion has already ended.
      */
-    public void markUnresponsive(MemberState suspect, Suspicion suspicion) {
+    public void markUnresponsive(TrackedMember suspect, Suspicion suspicion) {
         if (suspect.suspicion == suspicion && !suspicion.isCredible) {
             members.update(suspect, null, false, () -> suspicion.isCredible = true);
         }
@@ -229,7 +232,7 @@ public final class Membership {
      * Declares a suspect dead if it refused the TCP connections of two nodes (one in a cluster of
      * two), which shows that its process has ended. Returns whether it was declared dead.
      */
-    public boolean declareDeadIfProven(MemberState suspect, Suspicion suspicion) {
+    public boolean declareDeadIfProven(TrackedMember suspect, Suspicion suspicion) {
         List<NodeId> reporters = suspicion.refusedReporters();
         int needed = members.clusterSize() <= 2 ? 1 : Suspicion.REFUSALS_FOR_PROOF;
         if (reporters.size() < needed) {
@@ -242,7 +245,7 @@ public final class Membership {
 
     /** Forgets all other members. Their addresses are kept, to find the cluster again. */
     public void forgetAll() {
-        for (MemberState member : List.copyOf(members.all())) {
+        for (TrackedMember member : List.copyOf(members.all())) {
             if (member != members.self()) {
                 forget(member);
             }
@@ -258,16 +261,17 @@ public final class Membership {
             return;
         }
         notifyIfDead(rumor);
-        MemberState member = new MemberState(rumor.about(), rumor.status(), rumor.incarnation());
+        TrackedMember member =
+                new TrackedMember(rumor.about(), rumor.status(), rumor.incarnation());
         startStatus(member, rumor, config.forgetAfter().toNanos());
         lastChangeNanos = context.now();
         members.add(member, rumor, mustGossip && isWorthGossiping(rumor));
     }
 
-    private void replace(MemberState member, Rumor.StatusRumor rumor, boolean mustGossip) {
+    private void replace(TrackedMember member, Rumor.StatusRumor rumor, boolean mustGossip) {
 
-        // This node may have spread the suspicion, so it also spreads the refutation. Some members
-        // may be unable to receive it from the suspect itself.
+        // Always gossip that a suspect has turned out to be alive. This node may have spread the
+        // suspicion to members that the suspect itself cannot reach.
         boolean isRefutation = member.suspicion != null && rumor.status() == MemberStatus.ALIVE;
         lastChangeNanos = context.now();
         members.update(
@@ -275,7 +279,7 @@ public final class Membership {
                 rumor,
                 (mustGossip || isRefutation) && isWorthGossiping(rumor),
                 () -> {
-                    marks.beforeStatusChange(member, rumor);
+                    flapDetector.beforeStatusChange(member, rumor);
                     endStatus(member);
                     if (!member.id.equals(rumor.about())) {
                         member.restart(rumor.about());
@@ -295,16 +299,16 @@ public final class Membership {
     }
 
     /**
-     * Records that a further node suspects the member, and passes that news on. The more nodes
+     * Records that a further node suspects the member, and gossips that report. The more nodes
      * suspect a member, the sooner it is declared dead.
      */
-    private void confirm(MemberState member, Rumor.Suspect report) {
+    private void confirm(TrackedMember member, Rumor.Suspect report) {
         if (member.suspicion != null && member.suspicion.confirm(report)) {
             members.update(member, report, true, () -> {});
         }
     }
 
-    private void startStatus(MemberState member, Rumor.StatusRumor rumor, long maxAgeNanos) {
+    private void startStatus(TrackedMember member, Rumor.StatusRumor rumor, long maxAgeNanos) {
         if (rumor instanceof Rumor.Suspect report) {
             int others = members.live().size() - (member.liveIndex >= 0 ? 1 : 0);
             member.suspicion =
@@ -324,7 +328,7 @@ public final class Membership {
         }
     }
 
-    private void endStatus(MemberState member) {
+    private void endStatus(TrackedMember member) {
         if (member.suspicion != null) {
             member.suspicion.timer.cancel();
         }
@@ -354,7 +358,7 @@ public final class Membership {
      */
     private boolean forgetOneDead() {
         if (members.all().size() == members.clusterSize()) {
-            return false; // checked first, so that a flood of unknown members stays cheap
+            return false; // all members are live, so skip the scan below
         }
         members.all().stream()
                 .filter(member -> !member.isLive() && !member.contact().hasAnswered)
@@ -364,10 +368,10 @@ public final class Membership {
         return !members.isFull();
     }
 
-    private void forget(MemberState member) {
+    private void forget(TrackedMember member) {
         members.remove(member); // must run before endStatus, so that listeners get the last status
         endStatus(member);
-        marks.cancelFlapExpiry(member);
+        flapDetector.cancelFlapExpiry(member);
     }
 
     private void drop(Rumor.Metadata rumor, String reason) {

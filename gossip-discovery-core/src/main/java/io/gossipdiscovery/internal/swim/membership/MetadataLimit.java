@@ -86,7 +86,7 @@ final class MetadataLimit {
      * Returns whether metadata of this size can replace the member's current metadata. If memory is
      * short, first frees the large metadata of DEAD and LEFT members.
      */
-    boolean hasRoom(MemberState member, int countedBytes) {
+    boolean hasRoom(TrackedMember member, int countedBytes) {
         if (fits(member, countedBytes)) {
             return true;
         }
@@ -94,14 +94,14 @@ final class MetadataLimit {
         return fits(member, countedBytes);
     }
 
-    private boolean fits(MemberState member, int countedBytes) {
+    private boolean fits(TrackedMember member, int countedBytes) {
         int moreBytes = countedBytes - member.countedMetadataBytes();
         return moreBytes <= 0 || moreBytes <= freeBytes();
     }
 
     private long freeBytes() {
         long free = MAX_BYTES;
-        for (MemberState member : members.all()) {
+        for (TrackedMember member : members.all()) {
             free -= member.countedMetadataBytes();
         }
         return free;
@@ -109,7 +109,7 @@ final class MetadataLimit {
 
     /** Frees the large metadata of DEAD and LEFT members. It is fetched again if they return. */
     private void dropMetadataOfDeadMembers() {
-        for (MemberState member : members.all()) {
+        for (TrackedMember member : members.all()) {
             if (!member.isLive() && member.countedMetadataBytes() > 0) {
                 members.update(member, null, false, member::dropMetadata);
             }
@@ -120,7 +120,7 @@ final class MetadataLimit {
      * Records that a member's metadata was discarded for lack of memory, so that it is not
      * requested again until there is room for it.
      */
-    void refuse(MemberState member, Refused refused) {
+    void refuse(TrackedMember member, Refused refused) {
         members.update(member, null, false, () -> member.refused = refused);
         retryLater();
     }
@@ -138,7 +138,7 @@ final class MetadataLimit {
     private void retry() {
         dropMetadataOfDeadMembers();
         long free = freeBytes();
-        for (MemberState member : members.all()) {
+        for (TrackedMember member : members.all()) {
             Refused refused = member.refused;
             if (refused != null && refused.countedBytes() <= free) {
                 free -= refused.countedBytes();

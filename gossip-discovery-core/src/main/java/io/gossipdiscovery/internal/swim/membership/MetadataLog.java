@@ -14,7 +14,7 @@ import java.util.TreeSet;
 
 /**
  * Remembers which parts of one member's metadata have changed lately. With it, this node can send a
- * delta instead of all held instances and links.
+ * delta instead of the full metadata.
  */
 final class MetadataLog {
     /**
@@ -23,10 +23,19 @@ final class MetadataLog {
      */
     static final int MAX_STEPS = 64;
 
-    /** Maximum number of keys in all steps. At the limit, the oldest step is forgotten. */
+    /**
+     * Maximum total number of changed record keys in the log. Above it, the oldest changes are
+     * dropped.
+     */
     static final int MAX_KEYS = 1024;
 
-    /** The changes from a version to the next one that this node has seen. */
+    /**
+     * One logged change of the metadata.
+     *
+     * @param base the metadata version before the change
+     * @param isHeadChanged whether the member's labels or own instances have changed
+     * @param keys the records that were added, changed or removed
+     */
     private record Step(long base, boolean isHeadChanged, Set<RecordKey> keys) {}
 
     /** The logged changes, newest first. */

@@ -10,18 +10,24 @@ import java.util.stream.Stream;
  * Detects that other nodes cannot reach the advertised address of this node, for example because
  * the machine has got another IP address.
  *
- * <p>Such a node still gets replies, because they go to the source address of its packets. So it
- * hears each suspicion and could refute it for ever. But a refutation only proves that a node can
- * send. Only a ping proves that it can be reached.
+ * <p>Such a node still gets replies, because they go to the source address of its packets. It could
+ * therefore refute every suspicion and stay listed as alive, although nobody can call it. To
+ * prevent that, it stops refuting if it is suspected repeatedly without receiving a ping.
  */
 public final class OwnAddressMonitor {
-    /** A node is unreachable after this many refutations without a ping in between. */
+    /**
+     * How many suspicions this node refutes without receiving a ping, before it concludes that
+     * peers cannot reach its address.
+     */
     private static final int MAX_REFUTATIONS = 3;
 
     /** A node that was pinged within this many probe intervals counts as reachable. */
     private static final int RECENT_INTERVALS = 5;
 
-    /** The number of senders of pings that are remembered. A further one replaces the oldest. */
+    /**
+     * The maximum number of recent ping senders that {@link #pingedBy()} lists. At the limit, the
+     * oldest is dropped.
+     */
     private static final int MAX_SENDERS = 8;
 
     private final SwimContext context;
@@ -50,7 +56,10 @@ public final class OwnAddressMonitor {
         return pingedBy;
     }
 
-    /** Counts a suspicion of this node. Returns whether the node may refute it. */
+    /**
+     * Records that a peer suspects this node, and returns whether this node should announce that it
+     * is alive. It should not if its advertised address seems to be unreachable.
+     */
     boolean mayRefute() {
         long recentNanos = RECENT_INTERVALS * context.config().probe().interval().toNanos();
         if (refutations < MAX_REFUTATIONS) {

@@ -8,7 +8,7 @@ import io.gossipdiscovery.internal.swim.runtime.Timers;
  * last reply. It is discarded when that member restarts.
  */
 public final class PeerObservations {
-    /** The value of a round trip that is not known. */
+    /** The value of {@link #roundTripNanos} until a round trip has been measured. */
     public static final long NOT_MEASURED = Long.MAX_VALUE;
 
     /** How long the latest reply to a ping by UDP took. */

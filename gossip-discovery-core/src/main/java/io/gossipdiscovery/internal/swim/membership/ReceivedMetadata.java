@@ -20,9 +20,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Reads the metadata of another member, without the instances that callers on this machine must not
- * use. A node still stores, hashes and passes on the original bytes. So nodes that drop different
- * instances agree on their views.
+ * Decodes another member's metadata, omitting instances that are invalid or whose host is unusable
+ * from this machine. The original bytes are still stored, hashed and forwarded, so member list
+ * hashes match even between nodes that omit different instances.
  */
 public final class ReceivedMetadata {
     private ReceivedMetadata() {}
@@ -40,12 +40,12 @@ public final class ReceivedMetadata {
     }
 
     /**
-     * Decodes and validates metadata, reusing the unchanged held instances of {@code known} instead
-     * of decoding them again.
+     * Decodes and validates metadata. Any {@link HeldInstance} that is unchanged from the metadata
+     * of {@code known} is reused instead of being decoded again.
      */
     static @Nullable NodeMetadata read(
             Rumor.Metadata rumor,
-            @Nullable MemberState known,
+            @Nullable TrackedMember known,
             Address here,
             Consumer<String> dropped) {
         NodeMetadata earlier = known == null ? null : known.metadata();
@@ -57,10 +57,10 @@ public final class ReceivedMetadata {
         if (all == null) {
             return null;
         }
-        InstanceHostValidator rule = new InstanceHostValidator(rumor.about().address(), here);
+        InstanceHostValidator validator = new InstanceHostValidator(rumor.about().address(), here);
         Map<Instance.Key, Instance> kept = new LinkedHashMap<>();
         for (Instance instance : all.instances()) {
-            Optional<String> problem = rule.problem(instance);
+            Optional<String> problem = validator.problem(instance);
             if (problem.isPresent()) {
                 dropped.accept(problem.get());
             } else if (kept.putIfAbsent(instance.key(), instance) != null) {
@@ -72,7 +72,8 @@ public final class ReceivedMetadata {
         List<HeldInstance> held = new ArrayList<>();
         for (HeldInstance it : all.held()) {
             boolean needsCheck = !it.isWithdrawn() && !checked.contains(it);
-            Optional<String> problem = needsCheck ? rule.problem(it.instance()) : Optional.empty();
+            Optional<String> problem =
+                    needsCheck ? validator.problem(it.instance()) : Optional.empty();
             problem.ifPresentOrElse(dropped, () -> held.add(it));
         }
         return new NodeMetadata(

@@ -17,9 +17,10 @@ import java.util.Set;
 
 /**
  * Handles the return of this node after it was out of touch with the cluster. Such a node cannot
- * know what it has missed, because the nodes that could tell it may have ended meanwhile. It
+ * know what it has missed, because the nodes that could tell it may have stopped meanwhile. It
  * therefore reports {@link EventsLost}, and does not refute a suspicion or its death before it has
- * synchronized its view with a peer. Until then, callers do not prefer it.
+ * synchronized its member list with a peer. Until then, callers prefer the instances of other
+ * nodes.
  *
  * <p>A node was out of touch if it was declared dead, was isolated, was paused for long enough to
  * be declared dead, or got no replies from at least half of the cluster.
@@ -32,8 +33,9 @@ public final class RejoinHandler {
     private static final long REPORT_INTERVAL_NANOS = 1_000_000_000L;
 
     /**
-     * A refutation waits for the sync for at most {@code suspicion.minimum} divided by this number,
-     * so that a lost reply cannot get this node declared dead.
+     * After losing contact, this node synchronizes its member list before announcing that it is
+     * alive. It waits at most {@code suspicion.minimum} divided by this number, so that a lost sync
+     * reply cannot get it declared dead.
      */
     private static final int WAIT_DIVISOR = 4;
 
@@ -65,7 +67,11 @@ public final class RejoinHandler {
         this.members = members;
     }
 
-    /** Records that this node was out of touch until now. */
+    /**
+     * Handles the end of a period without contact to the cluster. It notifies listeners that events
+     * may have been lost, and briefly defers refuting suspicions so that the member list can be
+     * synchronized first.
+     */
     public void ended() {
         if (!members.self().isLive()) {
             return;
@@ -81,19 +87,26 @@ public final class RejoinHandler {
         }
     }
 
-    /** Records that the process did not run, or that its machine slept. */
+    /**
+     * Handles a pause of this process, such as a garbage collection or a suspended machine. A pause
+     * long enough for this node to be declared dead counts as a loss of contact.
+     */
     public void paused(long pauseNanos) {
         if (pauseNanos >= minimumNanos()) {
             ended();
         }
         if (refutation != null) {
-            // Stop waiting for the sync. A process that is starved of CPU could otherwise be
-            // declared dead before it sends its refutation.
+            // Announce now that this node is alive, without waiting for the member list sync. A
+            // process that is starved of CPU could otherwise be declared dead first.
             caughtUp();
         }
     }
 
-    /** Runs a refutation now, or as soon as this node has caught up. */
+    /**
+     * Runs the action that announces this node as alive. If the node has just regained contact with
+     * the cluster, the action is deferred until its member list is synchronized or the wait times
+     * out.
+     */
     void refuteWhenCaughtUp(Runnable refute) {
         if (catchUpTimeout.isSet()) {
             refutation = refute;
@@ -103,8 +116,8 @@ public final class RejoinHandler {
     }
 
     /**
-     * Returns whether the caller must start a sync because a refutation is waiting for one. The
-     * result is true only once per refutation.
+     * Returns whether the caller must start a member list sync, because this node is waiting for
+     * one before it announces that it is alive. Returns true only once per wait.
      */
     public boolean takeSyncRequest() {
         boolean isNew = refutation != null && !isSyncRequested;
@@ -112,7 +125,10 @@ public final class RejoinHandler {
         return isNew;
     }
 
-    /** Records that a peer has answered a sync request, or has confirmed this node's view. */
+    /**
+     * Records that this node's member list is up to date with a peer's. If the announcement that
+     * this node is alive was waiting for that, it is sent now.
+     */
     public void viewConfirmed() {
         if (isSyncRequested) {
             caughtUp();
@@ -120,7 +136,8 @@ public final class RejoinHandler {
     }
 
     /**
-     * Notices when a part of the cluster that this node could not reach comes back or has ended.
+     * Tracks which members are not replying, to detect the end of a network partition in which this
+     * node was on the minority side.
      */
     public void memberChanged(MemberChange change) {
         Member after = change.after();
@@ -148,12 +165,12 @@ public final class RejoinHandler {
     }
 
     /**
-     * Returns whether the silent members are at least as many as the replying ones, this node
-     * included.
+     * Returns whether this node may be on the minority side of a partition, meaning that at least
+     * half of the members are not replying.
      *
      * @param changed the member that has just changed, which is not counted as replying
      */
-    private boolean isInMinority(MemberState changed) {
+    private boolean isInMinority(TrackedMember changed) {
         if (silent.isEmpty() || 2 * silent.size() + 1 < members.clusterSize()) {
             // Do this cheap test first, so that a healthy cluster never has to iterate over its
             // members.
@@ -165,7 +182,7 @@ public final class RejoinHandler {
                         .count();
     }
 
-    private static boolean isSilent(MemberState member) {
+    private static boolean isSilent(TrackedMember member) {
         Suspicion suspicion = member.suspicion;
         Rumor.Dead death = member.death;
         return suspicion != null

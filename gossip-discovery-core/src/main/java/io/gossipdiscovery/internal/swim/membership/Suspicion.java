@@ -72,8 +72,9 @@ public final class Suspicion {
     }
 
     /**
-     * Stops counting the suspect as frozen, because no other member replies either. The replies may
-     * be lost on their way to this node.
+     * Discards the evidence that the suspect is frozen (accepting connections without replying).
+     * Called when no other member replies either, which suggests that this node's inbound traffic
+     * is being lost.
      */
     public void doubtFrozen() {
         isFrozen = false;
@@ -110,9 +111,9 @@ public final class Suspicion {
     }
 
     /**
-     * Returns whether the suspect was paused: it accepted a connection without replying, and was
-     * late with its refutation. This node's own report is not enough, because all members look
-     * frozen to a node that receives nothing.
+     * Returns whether the suspect's process was probably paused: it accepted a TCP connection
+     * without replying, and did not refute the suspicion promptly. At least one other node must
+     * suspect it, because all members look paused to a node whose inbound traffic is blocked.
      */
     boolean showsPause(NodeId self) {
         return isFrozen && isCredible && !reporters.equals(List.of(self));

@@ -322,10 +322,10 @@ final class Codec {
     }
 
     /**
-     * Reads or writes a value of one of several kinds: the number of its kind in one byte, and a
-     * {@link #group}.
+     * Reads or writes a tagged union: one byte that identifies the value's type, followed by its
+     * fields as a {@link #group}.
      *
-     * @param kinds an example of each kind. Its position is the number of the kind, from 1
+     * @param kinds one prototype of each type. The 1-based position in this list is the type's tag
      * @return null for a kind that is not in the list, such as one of a later release
      */
     <T> @Nullable T oneOf(List<T> kinds, T value, BiFunction<T, Codec, T> fields) {

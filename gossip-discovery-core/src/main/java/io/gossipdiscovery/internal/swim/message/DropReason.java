@@ -6,7 +6,7 @@ public enum DropReason {
     TRUNCATED,
     /** A TCP connection that sent nothing, such as a port check. */
     EMPTY,
-    /** Does not start like a packet of this protocol: another program has sent it. */
+    /** The packet lacks this protocol's magic number, so it was sent by another program. */
     FOREIGN,
     /** Comes from a node that has no wire version in common with this one. */
     VERSION,
@@ -23,7 +23,10 @@ public enum DropReason {
     REPEATED,
     /** Belongs to another cluster. */
     CLUSTER,
-    /** Has a message of a later release. Only the message is dropped, not the rumors. */
+    /**
+     * The packet has a message type that only a later release knows. The message is ignored, but
+     * the membership updates in the same packet are still applied.
+     */
     UNKNOWN_MESSAGE,
     /** Has a valid header, but its contents are invalid. */
     MALFORMED,

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Converts an instance to and from bytes. This is the only format of an instance: a node's own
- * instances, held ones, ended ones, and those that a link sends to another site all use it.
+ * Converts an instance to and from bytes. The same format is used wherever an instance is sent: in
+ * node metadata, in diagnostic replies and between sites.
  *
  * <p>An instance is a {@link Codec#group}, so a reader skips the fields that it does not know. To
  * add a field, write it at the end of {@link #write}, and read it at the end of {@link #read} if
@@ -68,7 +68,10 @@ public final class InstanceCodec {
         return instance;
     }
 
-    /** Reads the fields inside an instance's group. {@link Instance} validates each of them. */
+    /**
+     * Decodes an instance from a reader that is positioned after the length prefix. {@link
+     * Instance} validates each field.
+     */
     static Instance read(Codec in) {
         String service = in.name("");
         String id = in.name("");
@@ -94,8 +97,8 @@ public final class InstanceCodec {
     }
 
     /**
-     * Reads only the key from an instance's group. It is not validated, so it also identifies an
-     * invalid instance.
+     * Reads only the service, id and site of an encoded instance. They are not validated, so that
+     * even an invalid instance has a key.
      */
     static RecordKey readKey(Codec in) {
         String service = in.text("", Limits.NAME_BYTES);

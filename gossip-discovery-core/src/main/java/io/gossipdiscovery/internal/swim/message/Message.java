@@ -38,7 +38,10 @@ import java.util.List;
  * </pre>
  */
 public sealed interface Message {
-    /** Writes this message, or reads one of the same kind. Add new fields at the end. */
+    /**
+     * Encodes this message if the codec is writing, or decodes and returns a new message of this
+     * type if it is reading. New fields must be added at the end for compatibility.
+     */
     default Message readOrWrite(Codec codec) {
         return this;
     }
@@ -184,7 +187,8 @@ public sealed interface Message {
     /**
      * Asks for the metadata of some members.
      *
-     * @param bases for each owner, the version from which on a delta is enough, or 0. May be empty
+     * @param bases for each member in {@code owners}, the metadata version that the sender already
+     *     has, so that a delta can be sent, or 0 to request the full metadata. May be empty
      */
     record MetadataRequest(List<NodeId> owners, List<Long> bases) implements Message {
         public MetadataRequest(List<NodeId> owners) {
@@ -257,12 +261,18 @@ public sealed interface Message {
         }
     }
 
-    /** Asks a node which instances ended in the last hour. Sent by read-only clients. */
+    /**
+     * Asks a node which service instances stopped or were deregistered in the last hour. Sent by
+     * read-only clients.
+     */
     record EndedRequest() implements Message {}
 
     /** Answers an {@link EndedRequest}. The metadata of the instances is not sent. */
     record Ended(List<EndedInstance> instances) implements Message {
-        /** Maximum number of instances. They fit into one packet, even with the longest names. */
+        /**
+         * Maximum number of instances in this message, chosen so that it fits into one packet even
+         * with the longest names.
+         */
         public static final int MAX_INSTANCES = 400;
 
         @Override
@@ -321,13 +331,19 @@ public sealed interface Message {
 
     /** An entry in a publisher's event stream. */
     sealed interface EventItem {
-        /** Writes this item, or reads one of the same kind. Add new fields at the end. */
+        /**
+         * Encodes this item if the codec is writing, or decodes and returns a new item of this type
+         * if it is reading. New fields must be added at the end for compatibility.
+         */
         default EventItem readOrWrite(Codec codec) {
             return this;
         }
     }
 
-    /** Stands for an item of a later release. It has a number, so the receiver must count it. */
+    /**
+     * A placeholder for an event type that only a later release knows. The receiver ignores it, but
+     * it still occupies an event number.
+     */
     record UnknownItem() implements EventItem {}
 
     /** An event that an application published to the cluster. Subscribers select events by name. */
@@ -371,7 +387,7 @@ public sealed interface Message {
         }
     }
 
-    /** Asks the receiver's application, which replies with an {@link Answer}. */
+    /** A request from one application to another, which replies with an {@link Answer}. */
     record Question(long sequence, String name, byte[] payload) implements Message {
         public Question {
             Limits.checkMessage(name, payload);

@@ -21,7 +21,10 @@ import java.util.Objects;
 
 /** Writes and reads messages, and calculates the size of those that applications send. */
 public final class MessageCodec {
-    /** An example of each kind of message, for {@link Codec#oneOf}. Add new kinds at the end. */
+    /**
+     * One prototype of each message type, for {@link Codec#oneOf}. The position determines the
+     * type's tag on the wire, so new types must be added at the end.
+     */
     private static final List<Message> KINDS =
             List.of(
                     new Message.Ping(0, 0, 0),
@@ -47,15 +50,18 @@ public final class MessageCodec {
                     new Message.EndedRequest(),
                     new Message.Ended(List.of()));
 
-    /** An example of each kind of item. Add new kinds at the end. */
+    /**
+     * One prototype of each {@link EventItem} type, for {@link Codec#oneOf}. The position
+     * determines the type's tag on the wire, so new types must be added at the end.
+     */
     private static final List<EventItem> ITEM_KINDS =
             List.of(
                     new Message.Published("name", new byte[0]),
                     new Message.PublisherEnded(Codec.ANY_NODE, 0, 0));
 
     /**
-     * Maximum size of an item in bytes, without the name and payload of an event. It allows for the
-     * kind, the length, a node id and two numbers.
+     * Maximum encoded size of an {@link EventItem} in bytes, without the name and payload of an
+     * event. It allows for the kind, the length, a node id and two numbers.
      */
     private static final int MAX_ITEM_BYTES = 2 + WireFormat.MAX_NODE_BYTES + 2 * 9;
 
@@ -77,7 +83,7 @@ public final class MessageCodec {
 
     private MessageCodec() {}
 
-    /** Returns an upper limit for the size of an item. */
+    /** Returns an upper bound for the encoded size of an {@link EventItem}, in bytes. */
     public static int maxBytes(EventItem item) {
         return item instanceof Message.Published event
                 ? MAX_ITEM_BYTES + Limits.utf8Length(event.name()) + event.payload().length
@@ -117,7 +123,7 @@ public final class MessageCodec {
         return codec.list(instances, ANY_ENDED, it -> codec.group(group -> readOrWrite(group, it)));
     }
 
-    /** Reads or writes an ended instance, without its metadata. */
+    /** Reads or writes an {@link EndedInstance}, omitting the instance's metadata. */
     private static EndedInstance readOrWrite(Codec codec, EndedInstance ended) {
         Instance instance = ended.instance().withMetadata(Map.of());
         return new EndedInstance(

@@ -34,7 +34,8 @@ import java.util.function.Consumer;
 /**
  * Converts node metadata to and from bytes. The <em>head</em> has the wire versions of the node,
  * its labels and its own instances. The <em>records</em> follow: one for each instance that the
- * node holds for others, one for each link to another site, and one for each problem of the node.
+ * node announces on behalf of another process, one for each link to another site, and one for each
+ * problem of the node.
  *
  * <p>A later release can add fields at the end of an instance, of a record or of the whole. Nodes
  * that do not know them still store, hash and pass on the original bytes. So all wire versions
@@ -55,7 +56,8 @@ public final class MetadataCodec {
     }
 
     /**
-     * Encodes metadata without its owner and version.
+     * Encodes a node's metadata. The node id and the metadata version are not included, because the
+     * enclosing {@link Rumor.Metadata} carries them.
      *
      * @param versions the wire versions that the owner speaks
      * @throws IllegalArgumentException if labels, own instances and links are larger than {@link
@@ -114,7 +116,7 @@ public final class MetadataCodec {
                 });
     }
 
-    /** Returns empty for a kind of problem that only a later release knows. */
+    /** Decodes a {@link NodeProblem}, or returns empty if its kind is unknown to this release. */
     private static Optional<NodeProblem> readProblem(Codec in) {
         String name = in.text("", Limits.NAME_BYTES);
         String detail = in.text("", Limits.VALUE_BYTES);
@@ -133,7 +135,10 @@ public final class MetadataCodec {
                 });
     }
 
-    /** Returns the bytes that a held instance adds to the metadata, at most. */
+    /**
+     * Returns the approximate number of bytes that a {@link HeldInstance} adds to a node's encoded
+     * metadata.
+     */
     public static int size(HeldInstance held) {
         // Add the size of the record's length prefix.
         return record(held).length + Short.BYTES;
@@ -155,7 +160,10 @@ public final class MetadataCodec {
         return Arrays.copyOf(out.array(), out.position());
     }
 
-    /** Returns the wire versions of the owner, from bytes that {@link #decode} has accepted. */
+    /**
+     * Reads from a node's encoded metadata which wire versions that node supports. The bytes must
+     * already have passed {@link #decode}.
+     */
     public static WireVersions wireVersions(byte[] content) {
         return WireVersions.CURRENT.readOrWrite(Codec.reader(ByteBuffer.wrap(content)));
     }
@@ -172,10 +180,10 @@ public final class MetadataCodec {
     }
 
     /**
-     * Like {@link #decode(long, byte[], Consumer)}, but takes the held instances that have not
-     * changed from an earlier result.
+     * Like {@link #decode(long, byte[], Consumer)}, but reuses each unchanged {@link HeldInstance}
+     * of an earlier result instead of decoding it again.
      *
-     * @param earlier what the receiver has kept of {@code earlierContent}, or null
+     * @param earlier the decoded and validated form of {@code earlierContent}, or null
      */
     public static @Nullable NodeMetadata decode(
             long version,
@@ -248,7 +256,7 @@ public final class MetadataCodec {
     }
 
     private static SiteLink readOrWrite(Codec codec, SiteLink link) {
-        String site = codec.name(link.site()); // first, because it is the key of the record
+        String site = codec.name(link.site()); // must come first, because readKey() expects it
         return new SiteLink(
                 codec.name(link.home()),
                 site,
@@ -318,7 +326,10 @@ public final class MetadataCodec {
             };
         }
 
-        /** Returns whether both have the same head, which is everything before the records. */
+        /**
+         * Returns whether this metadata and {@code other} have the same wire versions, labels and
+         * own instances.
+         */
         public boolean hasHeadOf(Parts other) {
             return head.equals(other.head);
         }
@@ -337,7 +348,11 @@ public final class MetadataCodec {
             return changed;
         }
 
-        /** Returns the delta that has the given parts of this metadata. */
+        /**
+         * Builds a delta from version {@code base} to this metadata. For each key, it contains the
+         * current record, or a removal if the record no longer exists. The labels and own instances
+         * are included if {@code withHead} is true.
+         */
         public Rumor.MetadataDelta delta(
                 Rumor.Metadata whole, long base, boolean withHead, Set<RecordKey> keys) {
             List<byte[]> changes = new ArrayList<>();
@@ -359,7 +374,10 @@ public final class MetadataCodec {
             return bytes;
         }
 
-        /** Returns the metadata after a delta, or null if that is invalid or has another hash. */
+        /**
+         * Applies a delta and returns the new encoded metadata. Returns null if the delta is
+         * malformed, or if the result does not match the hash that the delta specifies.
+         */
         public byte @Nullable [] apply(Rumor.MetadataDelta delta) {
             SortedMap<RecordKey, ByteBuffer> next = new TreeMap<>(records);
             try {

@@ -31,7 +31,10 @@ public record Packet(
             }
         }
 
-        /** Whether the sender only says which versions it speaks. */
+        /**
+         * Returns whether this packet has no message, and serves only to tell the receiver which
+         * wire versions the sender supports.
+         */
         public boolean isVersionNotice() {
             return version == WireVersions.NONE;
         }

@@ -36,7 +36,7 @@ public final class PacketPrefix {
      */
     public static Address sender(ByteBuffer packet) {
         Codec in = Codec.reader(packet.slice().position(BYTES));
-        in.int8(0); // the version
+        in.int8(0); // skip the packet's wire version
         WireVersions.CURRENT.readOrWrite(in);
         return in.address(Codec.ANY_NODE.address());
     }

@@ -14,7 +14,7 @@ public final class PacketReader {
     private final long clusterTag;
     private final WireVersions versions;
 
-    /** Creates a reader of {@link WireVersions#CURRENT}. */
+    /** Creates a reader that accepts the wire versions of this release. */
     public PacketReader(String cluster) {
         this(cluster, WireVersions.CURRENT);
     }
@@ -47,7 +47,7 @@ public final class PacketReader {
             }
             Message message = MessageCodec.readOrWrite(in, unknown);
             return new Packet(transport, from, header, message, readRumors(in));
-        } catch (IllegalArgumentException e) { // a constructor does not accept the values
+        } catch (IllegalArgumentException e) { // a decoded value failed validation
             throw new InvalidPacketException(DropReason.MALFORMED);
         }
     }

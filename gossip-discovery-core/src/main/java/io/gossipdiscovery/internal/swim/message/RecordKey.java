@@ -7,8 +7,9 @@ import java.util.Comparator;
 import java.util.Locale;
 
 /**
- * Identifies a record in the metadata of a node. A record is a held instance, the state of a link
- * or a problem, and a {@link Rumor.MetadataDelta} replaces or removes single records.
+ * Identifies a record in the metadata of a node. A record is an instance announced for another
+ * process, the state of a link to another site, or a problem report, and a {@link
+ * Rumor.MetadataDelta} replaces or removes single records.
  *
  * @param kind {@link #HELD_INSTANCE}, {@link #LINK} or {@link #PROBLEM}
  * @param service in lower case; empty for a link or a problem
@@ -17,7 +18,10 @@ import java.util.Locale;
  */
 public record RecordKey(int kind, String service, String site, String id)
         implements Comparable<RecordKey> {
-    /** The first byte of a change that removes a record. The key of that record follows. */
+    /**
+     * The tag byte that marks an entry of a {@link Rumor.MetadataDelta} as a removal. It is
+     * followed by the key of the removed record.
+     */
     static final int REMOVAL = 0;
 
     static final int HELD_INSTANCE = 1;

@@ -17,8 +17,9 @@ public sealed interface Rumor {
     NodeId about();
 
     /**
-     * Writes this rumor, or reads one of the same kind. Add new fields at the end. A node that does
-     * not know a field passes the rumor on without it.
+     * Encodes this rumor if the codec is writing, or decodes and returns a new rumor of this type
+     * if it is reading. Add new fields at the end. A node that does not know a field passes the
+     * rumor on without it.
      */
     Rumor readOrWrite(Codec codec);
 
@@ -178,9 +179,9 @@ public sealed interface Rumor {
      * cannot apply them treats them as a {@link MetadataVersion}.
      *
      * @param hash the {@link MetadataCodec#hash} of the result
-     * @param head everything before the records; empty if that has not changed
-     * @param records the encoded held instances and links that have changed, and a {@linkplain
-     *     RecordKey#REMOVAL removal} for each one that is gone
+     * @param head the member's encoded wire versions, labels and own instances; empty if unchanged
+     * @param records the encoded {@linkplain RecordKey records} that have changed, and a
+     *     {@linkplain RecordKey#REMOVAL removal} for each one that is gone
      */
     record MetadataDelta(
             NodeId about, long base, long version, long hash, byte[] head, List<byte[]> records)

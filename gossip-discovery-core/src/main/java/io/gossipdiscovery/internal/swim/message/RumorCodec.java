@@ -20,7 +20,10 @@ public final class RumorCodec {
      */
     private static final int MAX_SMALL_BYTES = 128;
 
-    /** An example of each kind of rumor, for {@link Codec#oneOf}. Add new kinds at the end. */
+    /**
+     * One prototype of each rumor type, for {@link Codec#oneOf}. The position determines the type's
+     * tag on the wire, so new types must be added at the end.
+     */
     private static final List<Rumor> KINDS =
             List.of(
                     new Rumor.Alive(Codec.ANY_NODE, 0),

@@ -28,7 +28,8 @@ public record WireVersions(int lowest, int highest) {
     }
 
     /**
-     * Says why a peer cannot be understood, as the second half of a sentence about the peer.
+     * Describes a version conflict with a peer and says which side to upgrade. The text is meant to
+     * follow a prefix such as "Cannot exchange packets with 10.0.0.8:7946: ".
      *
      * @param self what to call the side that speaks these versions, such as "this node"
      */

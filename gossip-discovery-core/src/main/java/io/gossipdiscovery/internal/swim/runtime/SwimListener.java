@@ -38,7 +38,10 @@ public interface SwimListener {
     /** Another member probed this node at its advertised address. */
     default void probedBy(NodeId member) {}
 
-    /** Another node, which has this one as a seed, has asked for its id from the given address. */
+    /**
+     * Called when a node that knows only this node's address, typically as a seed, pings it to
+     * learn its id.
+     */
     default void askedForId(Address from) {}
 
     /**
@@ -62,10 +65,16 @@ public interface SwimListener {
     /** This node's rating of its own health changed: 0 is healthy, higher is worse. */
     default void localHealthChanged(int score) {}
 
-    /** This node gets no replies at all and considers itself cut off, or no longer does. */
+    /**
+     * Called when this node concludes that it is cut off because no peer replies, and again when
+     * that state ends.
+     */
     default void isolationChanged(boolean isIsolated) {}
 
-    /** Other nodes cannot reach the advertised address of this node, or can again. */
+    /**
+     * Called when this node concludes that peers cannot reach its advertised address, and again
+     * when they can.
+     */
     default void reachabilityChanged(boolean isReachable) {}
 
     /**
@@ -88,8 +97,8 @@ public interface SwimListener {
             Address from, Address peer, WireVersions own, WireVersions theirs) {}
 
     /**
-     * This node left an instance or the labels out of a member's metadata. Called for each version
-     * of the metadata.
+     * Called when this node ignores an invalid part of a member's metadata, such as an instance or
+     * the labels. The call is repeated for each version of the metadata.
      *
      * @param reason what is wrong, as printable text
      */
@@ -127,7 +136,8 @@ public interface SwimListener {
     default void eventsLost(EventsLost lost) {}
 
     /**
-     * This node leaves, although its last events are not confirmed.
+     * Called when this node leaves the cluster before all members have acknowledged the events that
+     * it published.
      *
      * @param members the live members that lack them; empty if this node has no peers
      */

@@ -19,7 +19,10 @@ public final class Timers {
      */
     public static final long NEVER = Long.MIN_VALUE / 2;
 
-    /** A timer that fires 1 ms late makes the machine count as overloaded for this many ms. */
+    /**
+     * When a timer fires late, the machine counts as overloaded for this multiple of the delay.
+     * During that time, gossip is postponed and probe timeouts are extended.
+     */
     private static final int BUSY_FACTOR = 10;
 
     /**
@@ -85,8 +88,8 @@ public final class Timers {
     }
 
     /**
-     * Finds out whether the machine has slept. The monotonic clock stops then, and the wall clock
-     * goes on. A wall clock that was set forward looks the same.
+     * Detects that the machine was suspended, during which the monotonic clock stops while the wall
+     * clock keeps running. Setting the wall clock forward has the same effect and is also reported.
      *
      * @return the length of the sleep since the last call in milliseconds, or 0 if there was none
      */
@@ -100,7 +103,10 @@ public final class Timers {
         return slept;
     }
 
-    /** Returns the sum of all sleeps. {@link #elapsedNanos} does not include them. */
+    /**
+     * Returns the total time for which the machine was suspended, which {@link #elapsedNanos} does
+     * not include.
+     */
     public long sleptMillis() {
         return sleptMillis;
     }

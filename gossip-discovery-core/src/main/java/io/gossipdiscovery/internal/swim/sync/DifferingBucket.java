@@ -1,7 +1,7 @@
 package io.gossipdiscovery.internal.swim.sync;
 
 import io.gossipdiscovery.internal.swim.membership.MemberList;
-import io.gossipdiscovery.internal.swim.membership.MemberState;
+import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.message.Message;
 
 import java.util.ArrayList;
@@ -14,7 +14,7 @@ import java.util.List;
  * @param isWholeBucket true if {@code members} is the entire bucket, false if it contains only the
  *     members that the requester lacks
  */
-record DifferingBucket(int bucket, List<MemberState> members, boolean isWholeBucket) {
+record DifferingBucket(int bucket, List<TrackedMember> members, boolean isWholeBucket) {
 
     /**
      * Finds the member data that the sender of a sync request may lack. The request splits the
@@ -22,14 +22,14 @@ record DifferingBucket(int bucket, List<MemberState> members, boolean isWholeBuc
      * bucket in which this node's members differ.
      */
     static List<DifferingBucket> find(MemberList members, Message.SyncRequest request) {
-        List<List<MemberState>> buckets = new ArrayList<>();
+        List<List<TrackedMember>> buckets = new ArrayList<>();
         request.bucketHashes().forEach(hash -> buckets.add(new ArrayList<>()));
-        for (MemberState member : members.all()) {
+        for (TrackedMember member : members.all()) {
             buckets.get(ViewDigest.bucket(member.address(), request.bucketBits())).add(member);
         }
         List<DifferingBucket> differences = new ArrayList<>();
         for (int i = 0; i < buckets.size(); i++) {
-            List<MemberState> own = buckets.get(i);
+            List<TrackedMember> own = buckets.get(i);
             int known = countKnown(own, request.bucketHashes().get(i), request.salt());
             if (known < own.size()) {
                 differences.add(
@@ -48,13 +48,13 @@ record DifferingBucket(int bucket, List<MemberState> members, boolean isWholeBuc
      * @param otherHash the other node's hash of the same group
      * @return the length of the longest matching prefix, or -1 if none matches
      */
-    private static int countKnown(List<MemberState> members, short otherHash, long salt) {
+    private static int countKnown(List<TrackedMember> members, short otherHash, long salt) {
         int known = ViewDigest.hash(0, salt) == otherHash ? 0 : -1;
         long sum = 0;
         for (int i = 0; i < members.size(); i++) {
             sum += members.get(i).hash();
             if (ViewDigest.hash(sum, salt) == otherHash) {
-                known = i + 1; // the last match counts, as dead members do not change the sum
+                known = i + 1; // keep looking, because a longer prefix may match too
             }
         }
         return known;

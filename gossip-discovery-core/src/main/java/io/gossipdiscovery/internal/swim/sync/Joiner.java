@@ -5,8 +5,8 @@ import io.gossipdiscovery.internal.swim.gossip.PacketSender;
 import io.gossipdiscovery.internal.swim.membership.FormerMembers;
 import io.gossipdiscovery.internal.swim.membership.MemberChange;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
-import io.gossipdiscovery.internal.swim.membership.MemberState;
 import io.gossipdiscovery.internal.swim.membership.Membership;
+import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.internal.swim.runtime.Timers.Timer;
@@ -113,7 +113,7 @@ public final class Joiner {
     }
 
     /** Returns the first seed in the seed list that is a live member. */
-    Optional<MemberState> firstLiveSeed() {
+    Optional<TrackedMember> firstLiveSeed() {
         return seeds.stream().filter(this::isLive).findFirst().map(members::get);
     }
 
@@ -176,13 +176,13 @@ public final class Joiner {
     }
 
     /**
-     * Returns the members to ping in this round, in case a network partition has healed. If there
-     * are both dead and former members, each group gets half of the rounds, so that a large group
-     * cannot hide the other one.
+     * Returns the members to ping in this round, in case a network partition has healed. The result
+     * is either the members listed as DEAD or those already removed from the list. If both exist,
+     * one group is chosen at random, so that the larger one cannot starve the other.
      */
     private List<NodeId> deadMembers() {
         List<NodeId> dead = new ArrayList<>();
-        for (MemberState member : members.all()) {
+        for (TrackedMember member : members.all()) {
             if (member.status() == MemberStatus.DEAD) {
                 dead.add(member.id());
             }
@@ -193,7 +193,7 @@ public final class Joiner {
     }
 
     private boolean isLive(Address address) {
-        MemberState member = members.get(address);
+        TrackedMember member = members.get(address);
         return member != null && member.isLive();
     }
 

@@ -2,7 +2,7 @@ package io.gossipdiscovery.internal.swim.sync;
 
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
-import io.gossipdiscovery.internal.swim.membership.MemberState;
+import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.internal.swim.runtime.Timers.Timer;
 import io.gossipdiscovery.model.NodeId;
@@ -114,9 +114,9 @@ final class MemberListCatchUp {
             return;
         }
         members.join().catchUpPingSent();
-        MemberState any = members.sample(1, member -> true).get(0);
+        TrackedMember any = members.sample(1, member -> true).get(0);
         // After several rounds without a reply, try a random member: the seed may be unreachable.
-        MemberState partner = backoff == MAX_BACKOFF ? any : joiner.firstLiveSeed().orElse(any);
+        TrackedMember partner = backoff == MAX_BACKOFF ? any : joiner.firstLiveSeed().orElse(any);
         asked = partner.id();
         sender.pingWithoutProbe(partner, false);
     }

@@ -1,8 +1,8 @@
 package io.gossipdiscovery.internal.swim.sync;
 
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
-import io.gossipdiscovery.internal.swim.membership.MemberState;
 import io.gossipdiscovery.internal.swim.membership.Membership;
+import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Packet;
 import io.gossipdiscovery.internal.swim.message.Rumor;
@@ -31,7 +31,10 @@ final class MetadataFetcher {
      */
     private static final int MAX_OWNERS_BY_TCP = 4_096;
 
-    /** Maximum size of one member in a request: its id and a version. */
+    /**
+     * Maximum number of bytes that each member adds to a metadata request: its node id and a
+     * version number.
+     */
     private static final int OWNER_BYTES = WireFormat.MAX_NODE_BYTES + 9;
 
     private final SwimContext context;
@@ -85,11 +88,15 @@ final class MetadataFetcher {
         sender.send(transport, packet.sender(), new Message.MetadataRequest(owners, bases(owners)));
     }
 
-    /** Returns the versions to which this node can apply deltas, or nothing if there is none. */
+    /**
+     * Returns, for each member, the version of its metadata that this node already has, so that the
+     * peer can reply with a delta. A 0 requests the full metadata. The list is empty if all values
+     * would be 0.
+     */
     private List<Long> bases(List<NodeId> owners) {
         List<Long> bases = new ArrayList<>();
         for (NodeId owner : owners) {
-            MemberState member = membership.members().get(owner.address());
+            TrackedMember member = membership.members().get(owner.address());
             bases.add(member == null ? 0 : member.deltaBase());
         }
         return bases.stream().anyMatch(base -> base > 0) ? bases : List.of();
@@ -101,7 +108,7 @@ final class MetadataFetcher {
                 || owner.equals(membership.members().self().address())) {
             return false;
         }
-        MemberState member = membership.findOrAdd(announced.about());
+        TrackedMember member = membership.findOrAdd(announced.about());
         return member != null
                 && announced.version() > member.metadataVersion()
                 && !wasRequested(announced);

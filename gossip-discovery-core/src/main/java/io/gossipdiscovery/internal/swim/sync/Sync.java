@@ -6,8 +6,8 @@ import io.gossipdiscovery.internal.swim.gossip.PacketSender;
 import io.gossipdiscovery.internal.swim.membership.JoinProgress;
 import io.gossipdiscovery.internal.swim.membership.MemberChange;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
-import io.gossipdiscovery.internal.swim.membership.MemberState;
 import io.gossipdiscovery.internal.swim.membership.Membership;
+import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Packet;
 import io.gossipdiscovery.internal.swim.message.Rumor;
@@ -86,14 +86,15 @@ public final class Sync {
         if (join.isGrowing()) {
             catchUp.start();
         }
-        MemberState member = members.get(node.address());
+        TrackedMember member = members.get(node.address());
         if (member != null && member.id().generation() >= node.generation()) {
             return;
         }
         boolean isAlone = members.live().isEmpty();
-        // A seed answers the first ping with a pull. Add the seed only after its sync reply, or all
-        // new nodes would probe a busy seed and declare it dead. If syncs failed on every
-        // transport, add the seed anyway, so that probes can diagnose the failure.
+        // A Pull is a seed's answer to this node's first ping. Do not add the seed as a member
+        // until it has also answered the sync request, or all new nodes would probe a busy seed and
+        // declare it dead. If syncs have failed on every transport, add the seed anyway, so that
+        // probes can diagnose the failure.
         boolean waitsForReply =
                 isAlone
                         && packet.message() instanceof Message.Pull
@@ -150,13 +151,14 @@ public final class Sync {
     }
 
     /**
-     * Catches up with the peer that has told this node that it is suspect or dead. A peer with an
-     * equal view does not answer a sync request, so it is also pinged for its hash.
+     * Synchronizes the member list with the peer that reported this node as suspect or dead. The
+     * peer is also pinged, because it does not answer a sync request if both lists are already
+     * equal, and its ack then shows that.
      */
     private void syncBeforeRefuting(NodeId node) {
         attempts = 0;
         start(node);
-        MemberState member = members.getLive(node);
+        TrackedMember member = members.getLive(node);
         if (member != null) {
             sender.pingWithoutProbe(member, false);
         }
@@ -181,7 +183,7 @@ public final class Sync {
             return;
         }
         if (membership.lastChangeNanos() > startedNanos) {
-            fruitlessSyncs = 0; // the view has changed since the last sync started
+            fruitlessSyncs = 0; // reset the backoff, as the member list has changed
             attempts = 0;
         }
         if (mustCatchUp) {
@@ -220,7 +222,7 @@ public final class Sync {
                         compareAgain,
                         Math.max(waitNanos, config.quiet().toNanos() / 4),
                         () -> {
-                            MemberState member = members.getLive(node);
+                            TrackedMember member = members.getLive(node);
                             if (member != null && !membership.localMember().isLeaving()) {
                                 sender.pingWithoutProbe(member, false);
                             }
@@ -254,7 +256,8 @@ public final class Sync {
         if (exchange != null && !membership.localMember().isLeaving()) {
             if (exchange.isAnsweredBy(packet, reply)) {
                 join.syncAnswered();
-                // Do this first, so that a pending refutation is included in the answer.
+                // Call this before handleReply(). It releases any deferred announcement that this
+                // node is alive, which the answer to the peer then includes.
                 members.rejoinHandler().viewConfirmed();
                 exchange.handleReply(packet, reply);
             }

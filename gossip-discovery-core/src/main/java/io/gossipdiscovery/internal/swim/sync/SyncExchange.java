@@ -2,7 +2,7 @@ package io.gossipdiscovery.internal.swim.sync;
 
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
-import io.gossipdiscovery.internal.swim.membership.MemberState;
+import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Packet;
 import io.gossipdiscovery.internal.swim.message.Rumor;
@@ -51,7 +51,7 @@ final class SyncExchange {
     private final int bucketBits;
     private final BitSet answeredBuckets = new BitSet();
 
-    /** The hash of each bucket at the time of the request. */
+    /** The hashes that were sent in the sync request, one for each bucket (group of members). */
     private final List<Short> hashes;
 
     SyncExchange(
@@ -66,7 +66,8 @@ final class SyncExchange {
         this.partner = partner;
         this.path = path;
         this.salt = context.random().nextLong();
-        // Without TCP, each bucket must fit a UDP packet, even if the partner knows many members.
+        // In a UDP-only sync, split the member list into as many buckets as possible, so that each
+        // bucket fits into one packet even if the peer knows far more members.
         int expectedMembers = isUdpOnly() ? MemberList.CAPACITY : members.clusterSize();
         this.bucketBits = ViewDigest.bucketBits(expectedMembers, sender.udpRoom());
         this.hashes = ViewDigest.hashes(members, bucketBits, salt);
@@ -119,7 +120,7 @@ final class SyncExchange {
 
         BitSet forged = differOnlyInContent(buckets, packet);
         List<Rumor.MetadataRumor> metadata = new ArrayList<>();
-        for (MemberState member : members.all()) {
+        for (TrackedMember member : members.all()) {
             int bucket = ViewDigest.bucket(member.address(), bucketBits);
             if (!buckets.get(bucket)) {
                 continue;
@@ -138,27 +139,28 @@ final class SyncExchange {
                 }
             }
         }
-        // Forged metadata can only be detected from its content, but UDP carries just the version
-        // of large metadata.
+        // If metadata may be forged, prefer TCP so that the peer gets the full content to compare.
+        // Over UDP, large metadata would be reduced to its version number.
         send(packet.sender(), statuses, metadata, path == Path.ANY && forged.isEmpty());
     }
 
     /**
-     * Finds the buckets whose hashes differ, although the reply shows the same members and versions
-     * as this node had. Then the metadata of a member has two contents, and one is forged.
+     * Finds the buckets (groups of members) that probably contain forged metadata. Their hashes
+     * differ although both nodes list the same members and versions, so one metadata version must
+     * exist with two different contents.
      */
     private BitSet differOnlyInContent(BitSet buckets, Packet reply) {
         BitSet found = (BitSet) buckets.clone();
         Map<NodeId, Long> versions = new HashMap<>();
         for (Rumor rumor : reply.rumors()) {
-            MemberState ours = members.get(rumor.about().address());
+            TrackedMember ours = members.get(rumor.about().address());
             if (!(rumor instanceof Rumor.StatusRumor theirs)) {
                 versions.put(rumor.about(), version(rumor));
             } else if (ours != null && isLower(theirs, ours)) {
                 found.clear(ViewDigest.bucket(ours.address(), bucketBits));
             }
         }
-        for (MemberState member : members.all()) {
+        for (TrackedMember member : members.all()) {
             if (member.isLive()
                     && member.metadataVersion() != versions.getOrDefault(member.id(), -1L)) {
                 found.clear(ViewDigest.bucket(member.address(), bucketBits));
@@ -180,7 +182,7 @@ final class SyncExchange {
     private List<byte[]> corrections(Packet packet) {
         List<byte[]> statuses = new ArrayList<>();
         for (Rumor rumor : packet.rumors()) {
-            MemberState ours = members.get(rumor.about().address());
+            TrackedMember ours = members.get(rumor.about().address());
             if (ours != null
                     && rumor instanceof Rumor.StatusRumor theirs
                     && isLower(theirs, ours)) {
@@ -190,7 +192,7 @@ final class SyncExchange {
         return statuses;
     }
 
-    private static boolean isLower(Rumor.StatusRumor theirs, MemberState ours) {
+    private static boolean isLower(Rumor.StatusRumor theirs, TrackedMember ours) {
         return theirs.compareTo(ours.id().generation(), ours.incarnation(), ours.status()) < 0;
     }
 

@@ -2,7 +2,7 @@ package io.gossipdiscovery.internal.swim.sync;
 
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
-import io.gossipdiscovery.internal.swim.membership.MemberState;
+import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Packet;
@@ -66,8 +66,9 @@ final class SyncResponder {
 
     /** Answers a sync request with the member data on which the two nodes differ. */
     void handleRequest(Packet packet, Message.SyncRequest request) {
-        // A DEAD member gets an answer too, because it catches up before it refutes its death.
-        MemberState asker = members.get(packet.sender().address());
+        // Ignore unknown senders and those that have left. A member listed as DEAD does get an
+        // answer, because it synchronizes its member list before announcing that it is alive.
+        TrackedMember asker = members.get(packet.sender().address());
         if (asker == null
                 || !asker.id().equals(packet.sender())
                 || asker.status() == MemberStatus.LEFT
@@ -75,12 +76,13 @@ final class SyncResponder {
             return;
         }
         boolean isUdp = packet.transport() == TransportKind.UDP;
-        boolean isTrusted = !isUdp || asker.contact().hasAnswered;
+        boolean isAddressVerified = !isUdp || asker.contact().hasAnswered;
         List<DifferingBucket> differences = DifferingBucket.find(members, request);
-        if (differences.isEmpty() || request.isUdpOnly() && !isTrusted) {
+        if (differences.isEmpty() || request.isUdpOnly() && !isAddressVerified) {
             return;
         }
-        TransportKind transport = isUdp && isTrusted ? TransportKind.UDP : TransportKind.TCP;
+        TransportKind transport =
+                isUdp && isAddressVerified ? TransportKind.UDP : TransportKind.TCP;
         if (transport == TransportKind.TCP
                 || !answer(transport, asker.id(), request, differences)) {
             answer(TransportKind.TCP, asker.id(), request, differences);
@@ -111,7 +113,8 @@ final class SyncResponder {
             List<DifferingBucket> differences) {
         boolean isUdp = transport == TransportKind.UDP;
         int room = isUdp ? sender.udpRoom() : TCP_ROOM;
-        // A node that lacks members gets metadata at once, instead of fetching it afterwards.
+        // If the requester knows fewer members than this node, include their full metadata in the
+        // reply, which saves it a second request.
         boolean lacksMembers = request.metadataCount() < ViewDigest.metadataCount(members);
         long metadataBytes = lacksMembers && !request.isUdpOnly() ? BYTES_PER_SECOND : 0;
         // Start at a random bucket, so that truncated replies do not always omit the same buckets.
@@ -135,7 +138,8 @@ final class SyncResponder {
                 parts.add(new Part(new BitSet(), new ArrayList<>()));
                 leftBytes = room;
             }
-            // The receiver assumes that this node lacks all members that a whole bucket omits.
+            // Flag the bucket as whole only if all its members are included. The receiver sends
+            // back every member that it knows and that a whole bucket does not list.
             Part part = parts.get(parts.size() - 1);
             part.wholeBuckets.set(difference.bucket(), difference.isWholeBucket());
             part.rumors.addAll(rumors);
@@ -165,7 +169,7 @@ final class SyncResponder {
     private List<byte[]> rumors(DifferingBucket difference, long maxMetadataBytes) {
         List<byte[]> rumors = new ArrayList<>();
         long bytes = 0;
-        for (MemberState member : difference.members()) {
+        for (TrackedMember member : difference.members()) {
             rumors.add(RumorCodec.encode(member.statusRumor(context.now())));
             if (member.isLive() && member.metadata() != null) {
                 bytes += member.metadataBytes();
@@ -180,7 +184,7 @@ final class SyncResponder {
 
     /** Sends the requested metadata, omitting whatever exceeds the size limit for a reply. */
     void handleMetadataRequest(Packet packet, Message.MetadataRequest request) {
-        MemberState asker = members.getLive(packet.sender());
+        TrackedMember asker = members.getLive(packet.sender());
         if (asker == null || !admit(packet)) {
             return;
         }
@@ -192,7 +196,7 @@ final class SyncResponder {
         Set<NodeId> answered = new LinkedHashSet<>();
         for (int i = 0; i < request.owners().size(); i++) {
             NodeId id = request.owners().get(i);
-            MemberState owner = members.get(id.address());
+            TrackedMember owner = members.get(id.address());
             if (owner == null
                     || owner.metadata() == null
                     || !owner.id().equals(id)

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.internal.swim.sync;
 
 import io.gossipdiscovery.internal.swim.membership.MemberList;
-import io.gossipdiscovery.internal.swim.membership.MemberState;
+import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
 import io.gossipdiscovery.model.Address;
 
@@ -36,13 +36,13 @@ final class ViewDigest {
 
     /** Returns the index of the hash bucket for an address. All nodes get the same index. */
     static int bucket(Address address, int bucketBits) {
-        return (int) (MemberState.hash(address) >>> Long.SIZE - bucketBits);
+        return (int) (TrackedMember.hash(address) >>> Long.SIZE - bucketBits);
     }
 
     /** Returns the number of live members whose metadata we have. */
     static int metadataCount(MemberList members) {
         int count = 0;
-        for (MemberState member : members.all()) {
+        for (TrackedMember member : members.all()) {
             count += member.isLive() && member.metadata() != null ? 1 : 0;
         }
         return count;
@@ -57,7 +57,7 @@ final class ViewDigest {
      */
     static List<Short> hashes(MemberList members, int bucketBits, long salt) {
         long[] sums = new long[1 << bucketBits];
-        for (MemberState member : members.all()) {
+        for (TrackedMember member : members.all()) {
             sums[bucket(member.address(), bucketBits)] += member.hash();
         }
         List<Short> hashes = new ArrayList<>(sums.length);

@@ -8,8 +8,8 @@ import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.TestContext;
 import io.gossipdiscovery.internal.swim.membership.MemberChange;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
-import io.gossipdiscovery.internal.swim.membership.MemberState;
 import io.gossipdiscovery.internal.swim.membership.Membership;
+import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
@@ -65,7 +65,7 @@ class ProbeOrderTest {
         assertThat(places).containsExactly(0, 1, 2, 3, 4, 5, 6, 7, 8, 9);
     }
 
-    private static MemberChange added(MemberState member) {
+    private static MemberChange added(TrackedMember member) {
         return new MemberChange(member, null, member.snapshot(), null, false);
     }
 

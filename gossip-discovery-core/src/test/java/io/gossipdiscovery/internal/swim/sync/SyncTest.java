@@ -8,7 +8,7 @@ import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.swim.TestNode;
-import io.gossipdiscovery.internal.swim.membership.MemberState;
+import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.MetadataCodec;
@@ -226,7 +226,7 @@ class SyncTest {
         List<NodeId> neighbours =
                 IntStream.range(100, 100_000)
                         .mapToObj(i -> nodeId(i, 100))
-                        .filter(id -> MemberState.hash(id.address()) >>> 64 - BITS == 7)
+                        .filter(id -> TrackedMember.hash(id.address()) >>> 64 - BITS == 7)
                         .limit(17)
                         .toList();
         neighbours.forEach(owner -> node.receive(owner, largeMetadata(owner)));

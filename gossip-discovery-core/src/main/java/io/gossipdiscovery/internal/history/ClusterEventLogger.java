@@ -10,7 +10,7 @@ import org.slf4j.event.Level;
 import java.util.function.Consumer;
 
 /** Writes cluster events to the log, identifying each member by its service name. */
-public final class HistoryLog implements Consumer<HistoryEntry> {
+public final class ClusterEventLogger implements Consumer<HistoryEntry> {
     private final Logger log;
 
     /**
@@ -18,7 +18,7 @@ public final class HistoryLog implements Consumer<HistoryEntry> {
      *
      * @param log must not block, because it is called on the event loop
      */
-    public HistoryLog(Logger log) {
+    public ClusterEventLogger(Logger log) {
         this.log = log;
     }
 

@@ -20,12 +20,12 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
-class HistoryLogTest {
+class ClusterEventLoggerTest {
     private static final Member STOCK = member(node(4, 200), "stock-7", MemberStatus.ALIVE);
 
     private final Queue<SubstituteLoggingEvent> lines = new ArrayDeque<>();
-    private final HistoryLog log =
-            new HistoryLog(
+    private final ClusterEventLogger log =
+            new ClusterEventLogger(
                     new EventRecordingLogger(new SubstituteLogger("test", lines, false), lines));
 
     @Test

@@ -12,9 +12,10 @@ import java.util.HashSet;
 import java.util.Set;
 
 /** Logs once why this node ignores an instance of a member. Event loop only. */
-public final class DroppedInstances implements SwimListener {
+public final class DroppedInstanceLogger implements SwimListener {
     /**
-     * Maximum number of warnings. Beyond it, cases are only counted until {@link #PAUSE} is over.
+     * Maximum number of warnings about ignored instances. At the limit, nothing more is logged
+     * until {@link #PAUSE} has passed.
      */
     private static final int MAX_WARNINGS = 100;
 
@@ -30,7 +31,7 @@ public final class DroppedInstances implements SwimListener {
      *
      * @param log must not block, because it is called on the event loop
      */
-    public DroppedInstances(Logger log, InstantSource clock) {
+    public DroppedInstanceLogger(Logger log, InstantSource clock) {
         this.log = log;
         this.clock = clock;
     }

@@ -15,13 +15,13 @@ import java.time.Instant;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-class DroppedInstancesTest {
+class DroppedInstanceLoggerTest {
     private static final NodeId OWNER = new NodeId(Address.parse("10.0.0.8:7946"), 1);
 
     private Instant now = Instant.parse("2030-01-01T00:00:00Z");
     private final Queue<SubstituteLoggingEvent> lines = new ConcurrentLinkedQueue<>();
-    private final DroppedInstances dropped =
-            new DroppedInstances(
+    private final DroppedInstanceLogger dropped =
+            new DroppedInstanceLogger(
                     new EventRecordingLogger(new SubstituteLogger("test", lines, false), lines),
                     () -> now);
 

@@ -22,7 +22,7 @@ import java.util.Optional;
  * What this node knows about one member. Only this package changes its status, metadata and id,
  * through {@link MemberList#update}.
  */
-public final class MemberState {
+public final class TrackedMember {
     NodeId id;
     MemberStatus status;
     long incarnation;
@@ -66,7 +66,10 @@ public final class MemberState {
     private long encodedMetadataHash;
     private int countedMetadataBytes;
 
-    /** The latest changes of the metadata. Null unless the member holds instances for others. */
+    /**
+     * The recent changes to the member's metadata, from which deltas are built. Null unless the
+     * member announces instances for other processes or links to other sites.
+     */
     private @Nullable MetadataLog log;
 
     /**
@@ -81,7 +84,7 @@ public final class MemberState {
      */
     private @Nullable PeerObservations contact;
 
-    MemberState(NodeId id, MemberStatus status, long incarnation) {
+    TrackedMember(NodeId id, MemberStatus status, long incarnation) {
         this.id = id;
         this.status = status;
         this.incarnation = incarnation;
@@ -147,9 +150,9 @@ public final class MemberState {
     }
 
     /**
-     * Returns whether the rumor is newer than the metadata that this node has. If two contents have
-     * the same version, one is forged. Then the higher hash wins, so that all nodes agree and the
-     * owner learns of it.
+     * Returns whether the rumor is newer than the metadata that this node has. If the versions are
+     * equal but the contents differ, one copy is forged. The copy with the higher hash then wins,
+     * so that all nodes converge and the member can override a forgery that has won.
      */
     boolean isReplacedBy(Rumor.Metadata rumor) {
         if (rumor.about().generation() != id.generation()) {
@@ -166,12 +169,18 @@ public final class MemberState {
         return Arrays.equals(rumor.content(), encodedMetadata);
     }
 
-    /** Returns the hash of the content that has {@link #metadataVersion}, or 0 if there is none. */
+    /**
+     * Returns the hash of the latest metadata received from the member, even if the memory limit
+     * rejected it, or 0 if none has arrived.
+     */
     private long metadataHash() {
         return refused != null ? refused.hash() : encodedMetadataHash;
     }
 
-    /** Returns the wire versions that the member speaks, or null if its metadata is not here. */
+    /**
+     * Returns the wire versions that the member speaks, or null if this node does not have its
+     * metadata.
+     */
     public @Nullable WireVersions wireVersions() {
         return metadata == null ? null : MetadataCodec.wireVersions(encodedMetadata);
     }
@@ -196,10 +205,11 @@ public final class MemberState {
     }
 
     /**
-     * Returns the smallest rumor that brings a node from a version to the latest metadata. Throws
-     * if there is none.
+     * Returns the update for a peer that has an older version of this member's metadata: a delta if
+     * one is available and much smaller, and otherwise the full metadata. Throws if this node has
+     * no metadata for the member.
      *
-     * @param base the version that the node has, or 0
+     * @param base the version that the peer has, or 0 for none
      */
     public Rumor.MetadataRumor metadataRumorFrom(long base) {
         Rumor.Metadata whole = metadataRumor();
@@ -207,7 +217,10 @@ public final class MemberState {
         return delta != null && delta.contentBytes() < encodedMetadata.length / 2 ? delta : whole;
     }
 
-    /** Returns the version to which this node can apply a delta, or 0 if it needs the whole. */
+    /**
+     * Returns the version of this member's metadata on which a delta may be based, or 0 if this
+     * node needs the full metadata.
+     */
     public long deltaBase() {
         return metadata == null || !metadata.speaksForOthers() || needsWholeMetadata
                 ? 0
@@ -229,7 +242,8 @@ public final class MemberState {
 
     /** Returns the member's current status as a rumor. */
     public Rumor.StatusRumor statusRumor(long nowNanos) {
-        // Rounded up, so that no node remembers a dead member longer than the one that reports it.
+        // Round the age up, so that passing the rumor on never extends the time for which a dead
+        // member is remembered.
         long ageSeconds =
                 (nowNanos - diedOrLeftNanos + Membership.NANOS_PER_SECOND - 1)
                         / Membership.NANOS_PER_SECOND;
